@@ -6,7 +6,7 @@ RELEASE = 90e240a9
 # SCREENS are the packages that run a screen.
 SCREENS = ./ui $(addprefix ./ui/internal/,screen teach/lessons teach/class pictures)
 
-.PHONY: ci quick api fmt vet lint complexity test test-long race truth compat interop recorder copy-recorder bench bench-upstream bench-recorder soak kill fuzz update untranslated pictures etcd accuracy repairs tidy release windows
+.PHONY: ci quick old-recordings fmt vet lint complexity test test-long race truth compat interop recorder copy-recorder bench bench-upstream bench-recorder soak kill fuzz update untranslated pictures etcd accuracy repairs tidy release windows
 
 ci:
 	bash .ci/run
@@ -67,10 +67,10 @@ TRUTH ?= $(shell first=$$((1000000 + 0x$$(git rev-parse HEAD | cut -c 1-5) * 500
 truth:
 	go test ./ui/internal/truth -count 1 -timeout 6h -v -seeds $(TRUTH) -reach -workers $$(getconf _NPROCESSORS_ONLN)
 
-# Checks that what was released keeps working. The API of RELEASE includes those from f015e866 on.
+# Checks that what was released keeps working.
 RELEASED = ./cmd/raftviz/testdata/released
-compat: api marks steps captions
-	RAFTVIZ_TEST_EFFORT=3 go test -count 1 ./cmd/raftviz ./classroom ./cluster/session ./cluster/steps ./cluster/watch $(SCREENS) -run TestReleased
+compat: old-recordings marks steps
+	RAFTVIZ_TEST_EFFORT=3 go test -count 1 ./cmd/raftviz ./classroom ./cluster/session $(SCREENS) -run TestReleased
 
 # Compares the marks of RELEASE with those of the work tree. MARKS="-seed 2 -keep DIR" generates other inputs, and keeps them.
 .PHONY: marks
@@ -83,16 +83,8 @@ marks:
 steps:
 	bash .ci/steps $(RELEASE) $(STEPS)
 
-# Compares the captions of 0.14.0 and of RELEASE with those of the work tree, on generated runs.
-.PHONY: captions
-captions:
-	bash .ci/captions 13c8252a $(RELEASE)
-
-# With marks, steps and captions, this is the part of compat that test and test-long lack.
-api:
-	bash .ci/apidiff $(RELEASE)
-	go run $(RELEASED)/d5b0543/program | diff $(RELEASED)/d5b0543/program/output.txt -
-	go run $(RELEASED)/d031c00f/program
+# Opens the .raftrec files of each release. With marks and steps, this is the part of compat that test and test-long lack.
+old-recordings:
 	go test -c -o .cache/recorder.test ./cluster/evidence/recorder
 	cd cluster/evidence/recorder && for files in $(abspath $(wildcard $(RELEASED)/*/recording)); do \
 		$(CURDIR)/.cache/recorder.test -recordings $$files || exit 1; \

@@ -44,19 +44,6 @@ func (l *Live) Ask(kind view.RequestKind, via view.NodeID, key, value string, do
 	return nil
 }
 
-// Lookup returns the value of key in the store of local node via, like raftexample's GET. The value
-// can be stale. Lookup records no step. It returns an error if the node is down or stalled.
-func (l *Live) Lookup(via view.NodeID, key string) (value string, found bool, err error) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	m, err := l.serving(via)
-	if err != nil {
-		return "", false, err
-	}
-	value, found = m.node.Store().Lookup(key)
-	return value, found, nil
-}
-
 // Serves reports whether the HTTP server of local node id has started: see view.Node.WaitsForNil. It is
 // also true for a node that is down.
 func (l *Live) Serves(id view.NodeID) bool {
@@ -67,7 +54,7 @@ func (l *Live) Serves(id view.NodeID) bool {
 }
 
 // serving returns local node id. It returns an error if the node is down, is stalled or serves no clients.
-func (l *Live) serving(id view.NodeID) (*member, error) {
+func (l *Lab) serving(id view.NodeID) (*member, error) {
 	m := l.memberUp(id)
 	switch {
 	case m == nil:

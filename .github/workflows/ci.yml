@@ -19,7 +19,7 @@ jobs:
           - test-long
           - race
           - web-test windows
-          - api marks steps captions interop recorder
+          - old-recordings marks steps interop recorder
     name: ${{ matrix.targets }}
     runs-on: ubuntu-latest
     container: golang:1.26 # .ci/run installs Debian's packages, as root

@@ -108,9 +108,8 @@ func readTerms(word string) (terms []uint64, err error) {
 
 // Given returns the state in the arguments of the command "given".
 func Given(a Args) givenlogs.Node {
-	logs, _ := a["logs"].([][]uint64) // Args of an older program lack it
 	return givenlogs.Node{
-		ID: a.Node("N"), Log: a["log"].([]uint64), Logs: logs,
+		ID: a.Node("N"), Log: a["log"].([]uint64), Logs: a["logs"].([][]uint64),
 		Term: uint64(a.Int("term")), Vote: a.Node("vote"), Commit: uint64(a.Int("commit")),
 	}
 }

@@ -115,12 +115,10 @@ type Param struct {
 	since view.RaftVersion
 	// isThreshold is set for a setting that replaces a value of raftexample as soon as the user gives it.
 	isThreshold bool
-	// released is the earlier Name of the argument, which stays its name in Args.
-	released string
 }
 
 // key returns the argument's name in Args.
-func (p Param) key() string { return cmp.Or(p.Word, p.Key, p.released, p.Name) }
+func (p Param) key() string { return cmp.Or(p.Word, p.Key, p.Name) }
 
 func (p Param) positional() bool { return p.Word == "" && p.Key == "" }
 

@@ -6,7 +6,6 @@
 package disk
 
 import (
-	"embed"
 	"encoding/json"
 	"errors"
 	"io"
@@ -23,11 +22,6 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
-
-// Source has the files whose functions the program shows next to the stages that call them.
-//
-//go:embed files.go reopen.go
-var Source embed.FS
 
 const (
 	markerName = "raftviz.json"

@@ -52,7 +52,7 @@ func TestPlanHasTheCallsInOrder(t *testing.T) {
 				t.Fatal(err)
 			}
 			for range 2 { // the second Ready gives the same result
-				stages, broken, err := p.Plan(full)
+				stages, broken, err := runOneReady(p, full)
 				if err != nil || fmt.Sprint(stages) != test.stages || broken != test.broken {
 					t.Errorf("Plan = %v, %v, %v; want %s, %v", stages, broken, err, test.stages, test.broken)
 				}
@@ -106,7 +106,7 @@ func TestWrongProgramsHaveAnErrorWithTheLine(t *testing.T) {
 			t.Parallel()
 			p, err := compile("loop.go", with(code))
 			if err == nil {
-				_, _, err = p.Plan(full)
+				_, _, err = runOneReady(p, full)
 			}
 			switch {
 			case want == "" && err != nil:
@@ -323,4 +323,23 @@ func TestFormsOfSavedSessionsKeepTheirResults(t *testing.T) {
 			t.Errorf("%s gives %q, want %q", code, got, want)
 		}
 	}
+}
+
+// runOneReady runs a new process for one Ready. It returns the stages in the order in which the program first calls them, and
+// the rules that the program breaks by the arguments of its calls.
+func runOneReady(p *Program, rd raft.Ready) (stages []view.Stage, broken rule.Set, err error) {
+	r := p.Start()
+	defer r.Stop()
+	calls, _, err := r.Calls(rd)
+	saved := raft.IsEmptyHardState(rd.HardState)
+	for _, c := range calls {
+		saved = saved || c.Hard == rd.HardState
+		if k := len(rd.CommittedEntries); c.Stage == view.Publish && (k == 0 || c.Entries[len(c.Entries)-1].Index > rd.CommittedEntries[k-1].Index) {
+			broken = broken.With(rule.ApplyUncommittedEntries)
+		}
+	}
+	if !saved && slices.Contains(r.called, view.SaveWAL) {
+		broken = broken.With(rule.ForgetHardState)
+	}
+	return r.called, broken, err
 }

@@ -52,7 +52,7 @@ func Of(v *view.View) *View {
 func withoutLists(v *view.View) *View {
 	return &View{
 		Step: v.Step, Tick: v.Tick, Leader: ID(v.KnownLeader()), Term: v.Term(),
-		Available:  availability.AvailabilityOf(v).State == availability.Available,
+		Available:  availability.IsAvailable(v),
 		Nodes:      []WholeNode{},
 		Names:      v.Names,
 		Messages:   []Message{},

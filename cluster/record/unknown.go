@@ -90,7 +90,7 @@ func KnowsOfCluster(v *view.View, name string) bool {
 	case "term":
 		return v.Term() != 0 || !slices.ContainsFunc(v.Nodes, mayRun)
 	case "available":
-		return knowsLeader(v) && availability.AvailabilityOf(v).State != availability.Unknown
+		return knowsLeader(v) && availability.IsKnown(v)
 	case "messages":
 		return len(v.Messages) > 0 || anyKnows(v, "ready") // logs have only a few messages
 	case "broken":

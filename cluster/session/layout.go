@@ -1,7 +1,6 @@
 package session
 
 import (
-	"cmp"
 	"maps"
 	"reflect"
 	"slices"
@@ -53,7 +52,7 @@ var (
 		reflect.TypeFor[view.Violation](): strings.Fields("Property Nodes Term Index Steps Text"),
 	}}
 	layout1b4c0dad = layoutF015e866.changed(0x21cf1fd0, func(l *layout) {
-		l.sentence = sentenceOf1b4c0dad
+		l.sentence = func(text say.Text) say.Text { return text }
 		l.fields[reflect.TypeFor[view.Ready]()] = strings.Fields(readyFields + " Foreign Async Code")
 		l.fields[reflect.TypeFor[view.Code]()] = strings.Fields("File Text Calls Waits")
 	})
@@ -106,16 +105,7 @@ func hasSentences(v *view.View) bool {
 	return len(v.Violations) > 0 || slices.ContainsFunc(v.Nodes, func(n *view.Node) bool { return n.Failure != nil })
 }
 
-// releasedWording has a row for each sentence of a failure or violation that has changed since 1b4c0dad: the new format,
-// and the released one. The arguments must stay the same.
-var releasedWording = map[string]string{}
-
-func sentenceOf1b4c0dad(text say.Text) say.Text {
-	text.Format = cmp.Or(releasedWording[text.Format], text.Format)
-	return text
-}
-
-// sentenceOfF015e866 differs in one argument: the error of fail-disk was the operating system's number.
+// sentenceOfF015e866 returns a sentence with the arguments that it had then: the error of fail-disk was the operating system's number.
 func sentenceOfF015e866(text say.Text) say.Text {
 	text.Args = slices.Clone(text.Args)
 	for i, arg := range text.Args {
@@ -123,5 +113,5 @@ func sentenceOfF015e866(text say.Text) say.Text {
 			text.Args[i] = syscall.ENOSPC
 		}
 	}
-	return sentenceOf1b4c0dad(text)
+	return text
 }

@@ -10,8 +10,8 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/internal/input/pin"
+	"raftviz/cluster/internal/model/availability"
 	"raftviz/cluster/script"
-	"raftviz/cluster/why"
 )
 
 // A saved session has its pins in comments after the commands.
@@ -120,7 +120,7 @@ func (s *Session) withReleasedMeaning(stored Stored) ([]script.Line, error) {
 	if !stored.end.isUpTo016() || !slices.ContainsFunc(lines, waitsForAvailable) {
 		return lines, nil
 	}
-	for _, meaning := range slices.Insert(why.ReleasedAvailable(), 0, nil) {
+	for _, meaning := range slices.Insert(availability.ReleasedAvailable(), 0, nil) {
 		pinned := withPins(lines[:added], func(int) pin.Pin { return pin.Pin{Available: meaning} })
 		if same, err := s.endsAsSaved(stored, pinned); same || err != nil {
 			return append(pinned, lines[added:]...), err

@@ -201,11 +201,6 @@ func TestASavedStateDoesNotDependOnWording(t *testing.T) {
 
 	released := endIn(layout1b4c0dad)
 	if got := released.compare("", now).String(); !strings.HasSuffix(got, "or a failure or violation has another wording") {
-		t.Errorf("a released file, without rows in releasedWording: got %q", got)
-	}
-	defer func(rows map[string]string) { releasedWording = rows }(releasedWording)
-	releasedWording = map[string]string{"entry %d is gone": "entry %d is lost", "%v has lost it": "%v lost it"}
-	if got := released.compare("", now).String(); got != sameState {
 		t.Errorf("a released file: got %q", got)
 	}
 }

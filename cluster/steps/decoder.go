@@ -9,7 +9,6 @@ import (
 	"io"
 	"maps"
 	"reflect"
-	"slices"
 	"strings"
 
 	"github.com/fxamacker/cbor/v2"
@@ -54,7 +53,7 @@ func (d *Decoder) Decode() (s *view.Step, begins bool, err error) {
 		}
 		theirs, header := bytes.CutPrefix(frame, []byte(title))
 		switch {
-		case header && string(theirs) != version && !slices.Contains(releasedVersions, string(theirs)):
+		case header && string(theirs) != version:
 			return nil, false, fmt.Errorf("the stream has format version %.20q, and this raftviz reads %q; both processes need the same version of raftviz", theirs, version)
 		case header:
 			*d = Decoder{from: d.from, begun: true}
@@ -234,13 +233,13 @@ func (d *Decoder) plain(f *form, data []byte) (any, error) {
 	}
 	if f.of.Kind() == reflect.Pointer {
 		v := reflect.New(f.of.Elem())
-		convert(v.Elem(), from, nil, link)
+		convert(v.Elem(), from, link)
 		return v.Interface(), err
 	}
 	d.room -= from.Len() * int(f.of.Elem().Size())
 	v := reflect.MakeSlice(f.of, from.Len(), from.Len())
 	for i := range from.Len() {
-		convert(v.Index(i), from.Index(i), nil, link)
+		convert(v.Index(i), from.Index(i), link)
 	}
 	return v.Interface(), err
 }

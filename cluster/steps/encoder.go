@@ -19,8 +19,6 @@ import (
 // does not have, so a Decoder must read everything from the first step on.
 type Encoder struct {
 	to io.Writer
-	// common is set if the Encoder writes the common format.
-	common bool
 	// step is the current step. last has the nodes of the step before.
 	step *view.Step
 	last []*view.Node
@@ -45,16 +43,9 @@ type identity struct {
 
 // NewEncoder returns an Encoder that writes to a writer. Several Encoders can use the same writer,
 // one after the other. A Decoder recognises where the next one begins.
-func NewEncoder(to io.Writer) *Encoder { return NewEncoderFor(to, version) }
-
-// NewEncoderFor is NewEncoder for a reader with a Version, "" if it is unknown. For any other version than its own, the
-// Encoder writes the format that all releases from f015e866 on read. That format lacks newer fields and events.
-func NewEncoderFor(to io.Writer, readerVersion string) *Encoder {
-	e := &Encoder{to: to, common: readerVersion != version, numbers: map[identity]int{}}
-	if e.common {
-		readerVersion = commonVersion
-	}
-	e.buffer.WriteString(title + readerVersion)
+func NewEncoder(to io.Writer) *Encoder {
+	e := &Encoder{to: to, numbers: map[identity]int{}}
+	e.buffer.WriteString(title + version)
 	return e
 }
 
@@ -62,9 +53,6 @@ func NewEncoderFor(to io.Writer, readerVersion string) *Encoder {
 func (e *Encoder) Encode(s *view.Step) error {
 	if e.buffer.Len() > 0 {
 		e.write()
-	}
-	if e.common {
-		s = withCommonEvents(s)
 	}
 	e.step = s
 	last := view.View{Nodes: e.last}
@@ -137,7 +125,7 @@ func (e *Encoder) number(v reflect.Value) int {
 // to int64, and other values that the format does not have to their text.
 func (e *Encoder) plainArgument(v reflect.Value) reflect.Value {
 	switch {
-	case !v.IsValid() || formOfArgument(v.Type()) != nil && (!e.common || isCommon(v)):
+	case !v.IsValid() || formOfArgument(v.Type()) != nil:
 		return v
 	case v.Type().NumMethod() == 0 && v.CanInt():
 		return reflect.ValueOf(v.Int())
@@ -168,16 +156,12 @@ func (e *Encoder) plain(v reflect.Value) int {
 		to.SetInt(int64(n))
 		refs = append(refs, n)
 	}
-	var fields map[reflect.Type]int
-	if e.common {
-		fields = commonFields
-	}
 	if v.Kind() == reflect.Pointer {
-		convert(data, v.Elem(), fields, link)
+		convert(data, v.Elem(), link)
 	} else {
 		data.Set(reflect.MakeSlice(f.data, v.Len(), v.Len()))
 		for i := range v.Len() {
-			convert(data.Index(i), v.Index(i), fields, link)
+			convert(data.Index(i), v.Index(i), link)
 		}
 	}
 	return e.add(f.number, data.Addr().Interface(), refs...)

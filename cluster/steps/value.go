@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"hash/crc32"
 	"reflect"
-	"slices"
-	"strconv"
 
 	"github.com/fxamacker/cbor/v2"
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -72,7 +70,7 @@ type form struct {
 // forms has a form for each type that a step can point to. Its first elements are nil, because
 // their numbers are those of the derived values.
 var (
-	forms  = make([]*form, firstForm+len(releasedForms))
+	forms  = make([]*form, firstForm)
 	formOf = map[reflect.Type]*form{}
 )
 
@@ -105,9 +103,6 @@ var version = func() string {
 	return fmt.Sprintf("2.%d.%x", view.NumEventKinds(), sum.Sum32())
 }()
 
-// Version returns the version of this program's format. A reader gives it to the writer: see NewEncoderFor.
-func Version() string { return version }
-
 // formOfArgument returns the form in which a value of an interface is written, nil if its type has none.
 func formOfArgument(t reflect.Type) *form {
 	return cmp.Or(formOf[t], formOf[reflect.PointerTo(t)])
@@ -119,11 +114,7 @@ func addForms(t reflect.Type) {
 		return
 	}
 	f := &form{number: len(forms), of: t}
-	if i := slices.Index(releasedForms, t); i >= 0 {
-		f.number, forms[firstForm+i] = firstForm+i, f
-	} else {
-		forms = append(forms, f)
-	}
+	forms = append(forms, f)
 	formOf[t] = f
 	f.data = wireType(t.Elem())
 	if t.Kind() == reflect.Slice {
@@ -138,9 +129,9 @@ func wireType(t reflect.Type) reflect.Type {
 	switch {
 	case t.Kind() == reflect.Struct:
 		fields := make([]reflect.StructField, t.NumField())
-		for number, i := range fieldOrder(t) {
-			tag := fmt.Sprintf(`cbor:"%d,keyasint,omitzero"`, number)
-			fields[number] = reflect.StructField{Name: t.Field(i).Name, Type: wireType(t.Field(i).Type), Tag: reflect.StructTag(tag)}
+		for i := range fields {
+			tag := fmt.Sprintf(`cbor:"%d,keyasint,omitzero"`, i)
+			fields[i] = reflect.StructField{Name: t.Field(i).Name, Type: wireType(t.Field(i).Type), Tag: reflect.StructTag(tag)}
 		}
 		return reflect.StructOf(fields)
 	case t.Kind() == reflect.Interface:
@@ -155,34 +146,6 @@ func wireType(t reflect.Type) reflect.Type {
 	return t
 }
 
-// fieldOrders has the result of fieldOrder for each struct with a tag. It does not change after the forms are made.
-var fieldOrders = map[reflect.Type][]int{}
-
-// fieldOrder returns the indexes of a struct's fields in the order of their numbers in the stream. This is the order of
-// their declaration, but a field with a tag such as stream:"36" has that number.
-func fieldOrder(t reflect.Type) (order []int) {
-	var tagged []int
-	for i := range t.NumField() {
-		if t.Field(i).Tag.Get("stream") == "" {
-			order = append(order, i)
-		} else {
-			tagged = append(tagged, i)
-		}
-	}
-	numberOf := func(i int) int {
-		number, _ := strconv.Atoi(t.Field(i).Tag.Get("stream"))
-		return number
-	}
-	slices.SortFunc(tagged, func(a, b int) int { return numberOf(a) - numberOf(b) })
-	for _, i := range tagged {
-		order = slices.Insert(order, numberOf(i), i)
-	}
-	if len(tagged) > 0 {
-		fieldOrders[t] = order
-	}
-	return order
-}
-
 // points reports whether t is written as the number of a value. This is so for pointers,
 // interfaces, and lists of structs, pointers or interfaces.
 func points(t reflect.Type) bool {
@@ -195,28 +158,19 @@ func points(t reflect.Type) bool {
 }
 
 // convert copies a value to a value of its wire type, or the other way round. It calls link where
-// one of them has a pointer and the other a number. Of a struct in `fields`, it copies only that many fields.
-func convert(to, from reflect.Value, fields map[reflect.Type]int, link func(to, from reflect.Value)) {
+// one of them has a pointer and the other a number.
+func convert(to, from reflect.Value, link func(to, from reflect.Value)) {
 	switch {
 	case from.IsZero():
 	case from.Kind() == reflect.Struct:
-		toOrder, fromOrder := fieldOrders[to.Type()], fieldOrders[from.Type()]
-		for number := range cmp.Or(fields[from.Type()], from.NumField()) {
-			convert(numbered(to, toOrder, number), numbered(from, fromOrder, number), fields, link)
+		for i := range from.NumField() {
+			convert(to.Field(i), from.Field(i), link)
 		}
 	case to.Type() == from.Type():
 		to.Set(from)
 	default:
 		link(to, from)
 	}
-}
-
-// numbered returns the field of a struct that has a number in the stream. order is the struct's element of fieldOrders.
-func numbered(v reflect.Value, order []int, number int) reflect.Value {
-	if order != nil {
-		return v.Field(order[number])
-	}
-	return v.Field(number)
 }
 
 // graph says which values point to which others. The Encoder and the Decoder have the same graph,

@@ -37,6 +37,9 @@ func SayData(e *raftpb.Entry) say.Sayer {
 // SayEntries returns entries as one text: "2/5 put x=1, 2/6 empty".
 func SayEntries(es []raftpb.Entry) say.Sayer { return entryList{es} }
 
+// DescribeEntries returns the text of SayEntries in English.
+func DescribeEntries(es []raftpb.Entry) string { return say.English(SayEntries(es)) }
+
 // DecodeConfChange returns the change in an entry of type EntryConfChange or EntryConfChangeV2. It returns
 // an error if the entry's data is malformed.
 func DecodeConfChange(e *raftpb.Entry) (raftpb.ConfChangeI, error) {

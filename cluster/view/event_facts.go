@@ -12,7 +12,7 @@ import (
 )
 
 // Some kinds of events keep a code in Count or Reason. Other packages use the functions of this file for them. The codes
-// must not change, because JSON and the stream of steps have them.
+// must not change, because JSON has them.
 
 // StopCause says why a node has stopped.
 type StopCause int32
@@ -147,7 +147,7 @@ func (e *Event) SetReadContext(context string) { e.Subject = say.New("%s", conte
 func (e *Event) ReadContext() string { return e.Subject.(*say.Text).String() }
 
 // ConfigProposedEvent returns the event of a node that is asked for a change. The change is a last argument of the Reason,
-// which is not printed. It cannot be the Subject: released watchers refuse one for this kind, and read this argument.
+// which is not printed.
 func ConfigProposedEvent(id NodeID, cc raftpb.ConfChangeI) Event {
 	kind, data, _ := raftpb.MarshalConfChange(cc) // it cannot fail
 	text := SayConfChange(cc)
@@ -155,7 +155,7 @@ func ConfigProposedEvent(id NodeID, cc raftpb.ConfChangeI) Event {
 	return Event{Kind: ConfigProposed, Node: id, Reason: text}
 }
 
-// ProposedChange returns the change that the event proposes. It is nil for none, and for a process of 0.5.0 or older.
+// ProposedChange returns the change that the event proposes. It is nil for none.
 func (e *Event) ProposedChange() (cc raftpb.ConfChangeI) {
 	if e.Kind != ConfigProposed || e.Reason == nil || len(e.Reason.Args) == 0 {
 		return nil
@@ -168,20 +168,16 @@ func (e *Event) ProposedChange() (cc raftpb.ConfChangeI) {
 
 // Proposes reports whether an entry has the change of a ConfigProposed event. The entry can be nil.
 func (e *Event) Proposes(entry *raftpb.Entry) bool {
-	if entry == nil || entry.Type == raftpb.EntryNormal {
-		return false
-	}
 	proposed := e.ProposedChange()
-	if proposed == nil { // an older process sends only the words
-		return DescribeData(entry) == e.Reason.String()
+	if proposed == nil || entry == nil || entry.Type == raftpb.EntryNormal {
+		return false
 	}
 	cc, err := DecodeConfChange(entry)
 	isSameKind := err == nil && reflect.TypeOf(cc) == reflect.TypeOf(proposed) && cc.AsV2().Transition == proposed.AsV2().Transition
 	return isSameKind && slices.Equal(cc.AsV2().Changes, proposed.AsV2().Changes)
 }
 
-// ProposesChange reports whether the event proposes a ConfChange of a type. It is false for a ConfChangeV2. It reads the
-// verb, which an older process sends too.
+// ProposesChange reports whether the event proposes a ConfChange of a type. It is false for a ConfChangeV2.
 func (e *Event) ProposesChange(t raftpb.ConfChangeType) bool {
 	return e.Kind == ConfigProposed && e.Reason != nil && len(e.Reason.Args) > 0 && e.Reason.Args[0] == changeWords[t].verb
 }

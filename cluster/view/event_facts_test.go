@@ -2,7 +2,7 @@ package view
 
 import "testing"
 
-// JSON and the watchers of other releases have these values.
+// JSON has these values.
 func TestReleasedCodesOfEventsStay(t *testing.T) {
 	started, saved := Event{Kind: Started}, Event{Kind: SavedSnapshot}
 	started.SetLastIndex(7, false)

@@ -17,8 +17,6 @@ const maxBehind = 4096
 type sender struct {
 	lab *cluster.Lab
 	to  io.Writer
-	// version is the reader's steps.Version, "" if it is unknown.
-	version string
 	// next is the number of the step to write next.
 	next    int
 	encoder *steps.Encoder
@@ -36,7 +34,7 @@ func (s *sender) writeNew() error {
 		kept := step.View.Step == s.next
 		if s.encoder == nil || !kept || end-s.next > maxBehind {
 			step = s.lab.Step(end - 1)
-			s.encoder, s.nodes = steps.NewEncoderFor(s.to, s.version), nil
+			s.encoder, s.nodes = steps.NewEncoder(s.to), nil
 		}
 		s.next = step.View.Step + 1
 		if local := s.localPart(step); local != nil {

@@ -23,7 +23,7 @@ import (
 // connected returns a sender of a Lab's steps, and a reader that receives them.
 func connected(l *cluster.Lab) (*sender, *reader) {
 	wire := &bytes.Buffer{}
-	return &sender{lab: l, to: wire, version: steps.Version()}, &reader{decoder: steps.NewDecoder(wire)}
+	return &sender{lab: l, to: wire}, &reader{decoder: steps.NewDecoder(wire)}
 }
 
 // receive sends the new steps and returns what the reader makes of them.

@@ -116,7 +116,7 @@ func (p *processes) end(id int) {
 }
 
 // watch makes a member follow all APIs, also its own.
-func (p *processes) watch(id int) { p.members[id-1].stopFollowing = Follow(p.lab(id), p.apis) }
+func (p *processes) watch(id int) { _, p.members[id-1].stopFollowing = Follow(p.lab(id), p.apis) }
 
 func (p *processes) lab(id int) *cluster.Live { return p.members[id-1].Lab() }
 

@@ -21,6 +21,22 @@ type Standing struct {
 	Unknown bool
 }
 
+// State is a Standing in one word.
+type State uint8
+
+const (
+	// Available: a leader reaches a quorum, and nothing hinders it.
+	Available State = iota
+	// Leaderless: no node leads, but a voter reaches a quorum or may soon do so.
+	Leaderless
+	// QuorumLost: see Standing.QuorumLost.
+	QuorumLost
+	// Unknown: see Standing.Unknown.
+	Unknown
+	// Waiting: a leader has an obstacle.
+	Waiting
+)
+
 // StandingOf returns the standing of the cluster in v.
 func StandingOf(v *view.View) Standing {
 	var s Standing

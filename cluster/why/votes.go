@@ -29,7 +29,7 @@ func (q *question) decision(step int, voter *view.Node, r *view.Message) (grante
 			return false, say.New("%v has heard from leader %v, whose lease ends in %d ticks", voter.ID, voter.Lead, e.Count)
 		}
 	}
-	if rejection := voter.RejectionOf(r); rejection != nil { // recordings and older processes do not have the event
+	if rejection := voter.RejectionOf(r); rejection != nil { // recordings do not have the event
 		return false, rejection.Reason()
 	}
 	return nodefacts.WouldGrant(voter, r, nodefacts.TimingOf(q.v)), nil

@@ -19,7 +19,8 @@ import (
 
 var release = flag.String("release", "", "COMMIT=DIR: write the names of the release whose source and program are in DIR")
 
-// names.txt has the subcommands, flags, commands, arguments and JSON fields of a release.
+// names.txt has the subcommands, flags, commands, arguments and JSON fields of the newest release, which has all
+// those of the releases before it.
 func TestReleasedNamesStay(t *testing.T) {
 	t.Parallel()
 	if commit, dir, ok := strings.Cut(*release, "="); ok {
@@ -31,11 +32,9 @@ func TestReleasedNamesStay(t *testing.T) {
 	}
 	labtest.OnlyLong(t)
 	now := namesOf(t, "raftviz", "../..")
-	for _, dir := range releases(t) {
-		for name := range strings.Lines(releasedText(t, dir, "names.txt")) {
-			if !now[name] {
-				t.Errorf("this name of %s is gone: %s", filepath.Base(dir), name)
-			}
+	for name := range strings.Lines(releasedText(t, filepath.Join("testdata/released", newestRelease), "names.txt")) {
+		if !now[name] {
+			t.Errorf("this name of %s is gone: %s", newestRelease, name)
 		}
 	}
 }

@@ -21,10 +21,13 @@ import (
 	"raftviz/walkthrough"
 )
 
+// newestRelease is the commit of the newest release, and the name of its folder.
+const newestRelease = "90e240a9"
+
 // releases returns the folders with the files that the releases wrote: see testdata/released/record.
 func releases(t *testing.T) []string {
 	folder, _ := filepath.Abs("testdata/released")
-	files, _ := filepath.Glob(filepath.Join(folder, "*", "names.txt"))
+	files, _ := filepath.Glob(filepath.Join(folder, "*", "session.raft"))
 	if len(files) < 2 {
 		t.Fatalf("releases are missing: %v", files)
 	}
@@ -62,7 +65,7 @@ func releasedText(t *testing.T, dir, name string) string {
 // Each script runs once for each release, whose folder is $RELEASE.
 func TestReleasedFilesOpen(t *testing.T) {
 	for _, dir := range releases(t) {
-		if !labtest.Long() && filepath.Base(dir) != "90e240a9" { // this release has each kind of file
+		if !labtest.Long() && filepath.Base(dir) != newestRelease { // this release has each kind of file
 			continue
 		}
 		params := scripts(t, "testdata/released")

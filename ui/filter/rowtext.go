@@ -1,7 +1,6 @@
 package filter
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -31,35 +30,11 @@ func (t rowText) has(word string) bool {
 	if isSet, isField := t.fields[word]; isField {
 		return isSet
 	}
-	if shorthand.MatchString(word) {
-		return t.hasShorthand(word)
-	}
 	isSeparator := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
 	if len(word) == 1 && !isSeparator(rune(word[0])) {
 		return slices.Contains(strings.FieldsFunc(t.words, isSeparator), word)
 	}
 	return strings.Contains(t.words, word)
-}
-
-// Earlier releases wrote "+n4", "+n4-n1" and "n1,2,3" in the cells, so users' filters have such words.
-var (
-	shorthand      = regexp.MustCompile(`^(?:[-+~=]?n[1-9](?:,[1-9])*,?)+$`)
-	shorthandNode  = regexp.MustCompile(`([-+~=]?n|,)([1-9])`)
-	writeWithSigns = strings.NewReplacer("add learner ", "~", "add ", "+", "remove ", "-", "update ", "=")
-)
-
-// hasShorthand reports whether the row has each node of such a word, with its sign.
-func (t rowText) hasShorthand(word string) bool {
-	prefix := ""
-	for _, node := range shorthandNode.FindAllStringSubmatch(word, -1) {
-		if node[1] != "," {
-			prefix = node[1]
-		}
-		if !strings.Contains(t.words, prefix+node[2]) {
-			return false
-		}
-	}
-	return true
 }
 
 // cellWidths are those for which a row's text has its cells: those of the widest and of the usual tables.
@@ -97,8 +72,7 @@ func (f *Found) readRow(kept *history.Kept, r cluster.ReadyRow) rowText {
 		}
 	}
 	for _, entries := range [][]raftpb.Entry{rd.Entries, rd.CommittedEntries} {
-		each := in.Say(view.SayEntries(entries))
-		texts = append(texts, each, writeWithSigns.Replace(each), notation.Entries(entries, nil, wholeListWidth).String())
+		texts = append(texts, in.Say(view.SayEntries(entries)), notation.Entries(entries, nil, wholeListWidth).String())
 	}
 	if slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(text, in.T("replaces")) }) {
 		texts = append(texts, "overwrites") // as the caption says

@@ -116,19 +116,6 @@ func (c Canvas) Restyle(change func(Style) Style) {
 	}
 }
 
-// RestyleWords changes the style of every cell but the blanks and the lines.
-//
-// Deprecated: Use [Canvas.Cells] and [Canvas.Restyle].
-func (c Canvas) RestyleWords(change func(Style) Style) {
-	for y := c.clip.Y; y < c.clip.Bottom(); y++ {
-		for x := c.clip.X; x < c.clip.Right(); x++ {
-			if p := &c.g.cells[y*c.g.w+x]; p.r != ' ' && !IsLine(p.r) {
-				p.style = change(p.style)
-			}
-		}
-	}
-}
-
 // Cells yields the sign and the style of every cell, in the order of Restyle. The sign is exact for blanks and lines, but not
 // for a wide letter or one of several runes.
 func (c Canvas) Cells(yield func(sign rune, style Style) bool) {

@@ -2,10 +2,7 @@ package paint
 
 import (
 	"slices"
-	"strings"
 	"testing"
-
-	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -37,8 +34,5 @@ func TestNodeStatesInChinese(t *testing.T) {
 func TestEntriesInChinese(t *testing.T) {
 	if one, two := lang.Chinese.Say(view.Entries(1)), lang.Chinese.Say(view.Entries(2)); one != "1 个条目" || two != "2 个条目" {
 		t.Errorf("one and two entries are %q and %q", one, two)
-	}
-	if got, want := lang.Chinese.Say(EntryList(make([]raftpb.Entry, maxListed+2))), "，另有 2 个"; !strings.HasSuffix(got, want) {
-		t.Errorf("%q does not end in %q", got, want)
 	}
 }

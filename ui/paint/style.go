@@ -112,6 +112,14 @@ func TermFilled(term uint64) grid.Style {
 	return Term(term) + 1
 }
 
+// TermShaded returns the style that has the colour of a term on a shade.
+func TermShaded(term uint64) grid.Style {
+	if term == 0 {
+		return Shaded
+	}
+	return Term(term) | grid.Highlight
+}
+
 // Fade returns the style that replaces s in the row or column of a node that is down. Normal and
 // important text becomes dim.
 func Fade(s grid.Style) grid.Style {

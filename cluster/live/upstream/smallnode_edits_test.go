@@ -80,20 +80,6 @@ func takeNewCommand(s *scenario) {
 	s.answers(absent, "GET", "/doomed", "", 404)
 }
 
-// keepOwnHandler replaces the server's handler, and keeps upgrade.go.
-func keepOwnHandler(s *scenario) {
-	s.buildEdited(edit{"http.go", "http.HandlerFunc(serve)", `http.StripPrefix("/v1", http.HandlerFunc(serve))`})
-	s.must(s.Start())
-	var status int
-	Poll(loadTimeout, func() bool {
-		status, _, _ = s.Nodes[0].Do("PUT", "/key", "value", electionTimeout)
-		return status != 0
-	})
-	if status != 404 {
-		s.Errorf("a path without the prefix gets %d", status)
-	}
-}
-
 // watchedFolder is a file for the small node. It notes the names in a folder at each fsync.
 const watchedFolder = `package main
 

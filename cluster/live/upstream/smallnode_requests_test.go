@@ -91,19 +91,6 @@ func reachKeyWithParameter(s *scenario) {
 	get(hidden, "/both") // a linearizable read of a key comes first
 	get(hidden+"&consistency=linearizable", hidden)
 
-	put := func(uri string, entries int) {
-		response := p.node.begin("PUT", uri, "new")
-		for range entries {
-			last++
-			p.appendAndCommit(last, p.proposal())
-		}
-		s.endsWith(response, "204")
-	}
-	put("/both?wait=commit", 2)
-	put("/fresh?wait=commit", 1)
-	for _, uri := range []string{"/both", "/both?wait=commit", "/fresh", "/fresh?wait=commit"} {
-		s.endsWith(p.node.begin("GET", uri, ""), "200 new")
-	}
 }
 
 // begin sends a request in the background. The channel gets the status and the body, or an error.

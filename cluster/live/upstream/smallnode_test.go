@@ -56,7 +56,6 @@ func TestSmallNode(t *testing.T) {
 		{"confirms its own removal", three[:2], confirmOwnRemoval},
 		{"keeps a key at the path of the members", three[:1], keepKeyAtPathOfMembers},
 		{"takes a new command in two files", three, takeNewCommand},
-		{"keeps a reader's handler", three[:1], keepOwnHandler},
 		{"keeps a snapshot in a power loss", three[:2], keepSnapshotInPowerLoss},
 		{"removes a member that hangs", three, removePausedMember},
 		{"keeps its last voter", three[:1], keepLastVoter},

@@ -39,9 +39,6 @@ func TestAFilterFindsWhatARowShowsAndWhatHasHappened(t *testing.T) {
 	s := open(t, 120, 35, changesMembers...)
 	s.Press("2")
 	for filter, want := range map[string]string{
-		"+n4":                      "n3 #8, n2 #7, n3 #9, n2 #9, n4 #2", // as earlier releases wrote it
-		"+n1,2,4":                  "n4 #2",
-		"-n4":                      "",
 		"add n4":                   "n3 #8, n2 #7, n3 #9, n2 #9, n4 #2",
 		"remove n2":                "n3 #15, n2 #12, n4 #6, n3 #16, n2 #14, n4 #8",
 		"kind:config-changed n3":   "n3 #1, n3 #9, n3 #16",

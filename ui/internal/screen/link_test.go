@@ -36,7 +36,7 @@ func sessionLink(script string) string { return link.Link{Session: script, Step:
 func TestShareInAnExampleGivesTheExample(t *testing.T) {
 	p := openAtHome(t, 120, 40)
 	p.Enter("examples put")
-	if got := p.shared(); got != testPage+"#v=1&example=put" {
+	if got := p.shared(); got != testPage+"#v=3&example=put" {
 		t.Errorf("the link is %s", got)
 	}
 	p.Enter("put y 2")
@@ -46,7 +46,7 @@ func TestShareInAnExampleGivesTheExample(t *testing.T) {
 }
 
 func TestAPastedLinkOpensUnlessItIsPartOfACommand(t *testing.T) {
-	const address = testPage + "#v=1&example=put"
+	const address = testPage + "#v=3&example=put"
 	p := openAtHome(t, 120, 40)
 	p.Press(":put x ")
 	p.Paste(address)
@@ -63,7 +63,7 @@ func TestAPastedLinkOpensUnlessItIsPartOfACommand(t *testing.T) {
 func TestALinkedExampleWaitsIfMotionIsOff(t *testing.T) {
 	p := openAtHome(t, 120, 40)
 	p.M.appearance.NoMotion = true
-	p.Enter("open " + testPage + "#v=1&example=put")
+	p.Enter("open " + testPage + "#v=3&example=put")
 	if p.M.example() == nil || p.M.play.On() {
 		t.Errorf("the example plays, or is not open: %s", p.M.status.Note)
 	}

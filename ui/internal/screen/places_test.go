@@ -28,7 +28,7 @@ func TestBackReturnsToTheScreenBefore(t *testing.T) {
 	lesson := placeOf(p.M)
 	p.Enter("examples put")
 	example := placeOf(p.M)
-	if !isSettled(p.M) || example.title != "A write, stage by stage" || lesson.link.String() != "v=1&lesson=election&step=2" {
+	if !isSettled(p.M) || example.title != "A write, stage by stage" || lesson.link.String() != "v=3&lesson=election&step=2" {
 		t.Fatalf("the places are %+v and %+v", lesson, example)
 	}
 	for _, want := range []visiblePlace{lesson, home} {
@@ -88,7 +88,7 @@ func TestAScreenReaderGetsTheTexts(t *testing.T) {
 		}
 	}
 	hears(func(s spoken) string { return s.choice }, "Explore a cluster")
-	p.Enter("open " + testPage + "#v=1&lesson=election&step=2")
+	p.Enter("open " + testPage + "#v=3&lesson=election&step=2")
 	hears(func(s spoken) string { return s.lesson }, "2 of 15: Ticks\nraft reads no clock. The program calls its function Tick regularly")
 	p.Enter("why leader")
 	hears(func(s spoken) string { return s.dialog }, "no node has led yet")

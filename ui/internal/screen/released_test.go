@@ -40,7 +40,8 @@ func openReleasedLinks(t *testing.T, release string, count int) {
 	for _, toLesson := range links[1:] {
 		p = openAtHome(t, 120, 40)
 		p.Enter("open " + toLesson)
-		if got := testPage + "#" + placeOf(p.M).link.String(); got != toLesson {
+		inNewestFormat := strings.NewReplacer("#v=1&", "#v=3&", "#v=2&", "#v=3&").Replace(toLesson)
+		if got := testPage + "#" + placeOf(p.M).link.String(); got != inNewestFormat {
 			t.Errorf("the link %s opens %s", toLesson, got)
 		}
 	}

@@ -50,7 +50,8 @@ func watching(t *testing.T) *live.Cluster {
 			t.Fatal(err)
 		}
 	}
-	t.Cleanup(watch.Follow(n2, []string{server.URL}))
+	_, stopWatching := watch.Follow(n2, []string{server.URL})
+	t.Cleanup(stopWatching)
 	// wait sends puts to both nodes until n2 sees the condition.
 	wait := func(condition string, holds func(*view.View) bool) {
 		t.Helper()

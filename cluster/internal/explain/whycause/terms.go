@@ -40,7 +40,7 @@ func (f Finder) EndOfLead(id view.NodeID) Cause {
 	if i := slices.IndexFunc(s.Events, func(e view.Event) bool { return e.Kind == view.SteppedDown }); i >= 0 {
 		return because(say.New("%v stepped down in step %d: %s", e.Node, step, s.Events[i].Reason))
 	}
-	return because(say.New("%v stepped down in step %d", e.Node, step)) // an older process sends no reason
+	return because(say.New("%v stepped down in step %d", e.Node, step)) // a recording has no such event
 }
 
 // deposal says whose message has deposed a leader in the finder's step, and where its term came from. It is zero if the

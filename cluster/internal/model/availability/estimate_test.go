@@ -1,7 +1,6 @@
 package availability_test
 
 import (
-	"fmt"
 	"strings"
 	"testing"
 
@@ -29,36 +28,30 @@ func TestTheEstimateIsFrozen(t *testing.T) {
 						d.Fatalf(t, "%s: %v", command, err)
 					}
 				}
-				out += describe(s.View(), true) + "\n"
+				out += describe(s.View()) + "\n"
 			}
 			return out
 		})
 	})
 }
 
-// describe returns the state and its node, and each other result that is not zero.
-func describe(v *view.View, withSentence bool) string {
-	a, released := availability.AvailabilityOf(v), availability.ReleasedAvailable()
-	states := [...]string{"available", "leaderless", "deadlocked", "quorum lost", "unknown", "waiting"}
-	parts := []string{fmt.Sprint(states[a.State], " ", a.Node)}
-	add := func(holds bool, text string) {
-		if holds {
-			parts = append(parts, text)
+// describe returns the value of "available", and the releases in which it had the other value.
+func describe(v *view.View) string {
+	text := valueOf(v)
+	for i, release := range []string{"0.4.0", "0.3.0"} {
+		if availability.ReleasedAvailable()[i](v) != availability.IsAvailable(v) {
+			text += "; " + release + " differs"
 		}
 	}
-	campaigning := v.Where(func(n *view.Node) bool { return availability.WillCampaign(v, n.ID) })
-	candidate, voter := a.Rivals()
-	add(a.Cause != nil && withSentence, a.Cause.String())
-	add(a.Cause != nil && !withSentence, "hindered")
-	add(a.Missing() != nil, fmt.Sprint("missing ", a.Missing()))
-	add(a.Candidates != nil, fmt.Sprint("candidates ", a.Candidates))
-	add(campaigning != nil, fmt.Sprint("will campaign ", campaigning))
-	add(candidate != 0, fmt.Sprint("rivals ", candidate, voter))
-	add(a.Held(), "held")
-	add(a.QuorumIsLost(), "no quorum now")
-	add(a.NeedsRemovedFollower(), "needs the removed follower")
-	add(a.NeedsLastCommit(), "needs the last commit")
-	add(released[0](v) != (a.State == availability.Available), "0.4.0 differs")
-	add(released[1](v) != (a.State == availability.Available), "0.3.0 differs")
-	return strings.Join(parts, "; ")
+	return text
+}
+
+func valueOf(v *view.View) string {
+	switch {
+	case !availability.IsKnown(v):
+		return "unknown"
+	case availability.IsAvailable(v):
+		return "available"
+	}
+	return "not available"
 }

@@ -32,7 +32,7 @@ var (
 )
 
 // TestTheEstimateOfGeneratedRunsIsFrozen reaches the rare cases. It compares a checksum of the estimates after each command of
-// a run, without their sentences. If one differs, compare the output of -v with that of the commit before.
+// a run. If one differs, compare the output of -v with that of the commit before.
 func TestTheEstimateOfGeneratedRunsIsFrozen(t *testing.T) {
 	t.Parallel()
 	datadriven.RunTest(t, "testdata/generated/checksums.txt", func(t *testing.T, d *datadriven.TestData) (out string) {
@@ -67,7 +67,7 @@ func checksumOfRun(t *testing.T, setting string, random *rand.Rand) string {
 		if s.View().Step == before { // the lab refuses many generated commands
 			continue
 		}
-		text := describe(s.View(), false)
+		text := describe(s.View())
 		fmt.Fprintln(sum, text)
 		if testing.Verbose() {
 			t.Log(line, "=>", text)

@@ -1,11 +1,8 @@
 package availability
 
 import (
-	"slices"
-
 	"raftviz/cluster/internal/model/nodefacts"
 	"raftviz/cluster/rule"
-	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
@@ -18,34 +15,22 @@ type outlook struct {
 	now *view.View
 	// queue has the messages that the nodes receive next.
 	queue []*view.Message
-	// fates says for some leaders why they will not commit much longer.
-	fates map[view.NodeID]*say.Text
 	// answers has the links on which an answer to a leader is under way, with the highest index that is acknowledged.
 	answers map[view.Link]uint64
 	// preVotes has the links on which a pre-vote has been granted.
 	preVotes []view.Link
-	// within is the argument of outlookOf.
+	// within is the number of ticks that the outlook covers.
 	within int
 	// ownLogs has the leaders whose logs are copies.
 	ownLogs []view.NodeID
-	// received has each node's log after receiveAll, before the leaders send more entries. It is set only if within is Forever.
-	received map[view.NodeID]*view.Log
-	// uninformed is a follower that does not learn the leader's new commit index, 0 for none.
-	uninformed view.NodeID
 	// ignoresUncommitted is set by availableIn040.
 	ignoresUncommitted bool
 }
 
 // outlookOf returns the outlook of a cluster. It leaves out the messages and the ends of stalls that come later than
-// `within` ticks. A recording does not show what is under way, so its outlook is the cluster as it is.
-func outlookOf(v *view.View, within int) *outlook { return outlookWithUninformed(v, within, 0) }
-
-// outlookWithUninformed is like outlookOf, but one follower does not learn the leader's new commit index.
-func outlookWithUninformed(v *view.View, within int, uninformed view.NodeID) *outlook {
-	if within == nodefacts.Forever {
-		v = afterRound(v)
-	}
-	o := &outlook{View: *v, now: v, within: within, uninformed: uninformed}
+// commitTime. A recording does not show what is under way, so its outlook is the cluster as it is.
+func outlookOf(v *view.View) *outlook {
+	o := &outlook{View: *v, now: v, within: commitTime(v)}
 	nodes := make([]view.Node, len(v.Nodes))
 	o.Nodes = make([]*view.Node, len(nodes))
 	for i, n := range v.Nodes {
@@ -58,9 +43,6 @@ func outlookWithUninformed(v *view.View, within int, uninformed view.NodeID) *ou
 		o.resume(n)
 	}
 	o.receiveAll()
-	if within == nodefacts.Forever {
-		o.received = logsOf(o.Nodes)
-	}
 	for _, n := range v.Nodes {
 		if n.Up && n.Role == view.Leader {
 			o.outrun(n)
@@ -69,14 +51,6 @@ func outlookWithUninformed(v *view.View, within int, uninformed view.NodeID) *ou
 	for o.work() {
 	}
 	return o
-}
-
-func logsOf(nodes []*view.Node) map[view.NodeID]*view.Log {
-	logs := make(map[view.NodeID]*view.Log, len(nodes))
-	for _, n := range nodes {
-		logs[n.ID] = n.Log
-	}
-	return logs
 }
 
 // work lets each node do its next work, and reports whether that has changed a leader.
@@ -91,15 +65,6 @@ func (o *outlook) work() (changed bool) {
 	return changed
 }
 
-// outlookWithout returns the outlook of a cluster in which a node has just stopped.
-func outlookWithout(v *view.View, n *view.Node) *outlook {
-	without, stopped := *v, *n
-	stopped.Up = false
-	without.Nodes = slices.Clone(v.Nodes)
-	without.Nodes[slices.Index(v.Nodes, n)] = &stopped
-	return outlookOf(&without, nodefacts.Forever)
-}
-
 // resume ends the stall or the start of a node, and lets a follower apply its committed changes. A leader applies them
 // in lead, after it has sent its commit index, unless it does not wait for the commit.
 func (o *outlook) resume(n *view.Node) {
@@ -110,12 +75,11 @@ func (o *outlook) resume(n *view.Node) {
 			o.bootstrap(n)
 		}
 	}
-	if halt := nodefacts.Halt(n); halt != nil { // it sends nothing any more
+	if nodefacts.Halt(n) != nil { // it sends nothing any more
 		n.Up = false
-		o.setFate(n, halt)
 	}
 	if n.Up && n.Removed && !o.lingers(n) {
-		o.stop(n, say.New("%v was removed, and is about to stop", n.ID))
+		n.Up = false
 	}
 	if n.Role != view.Leader || appliesUncommitted(n) {
 		o.applyChanges(n)
@@ -148,7 +112,6 @@ func (o *outlook) outrun(l *view.Node) {
 	if ticks != nodefacts.Forever && ticks != checkPassedByNewMembers(o.now, l, o.membersAfterAnswers(later)) {
 		o.sendNewCommit(later)
 		later.Role = view.Follower
-		o.setFate(l, say.New("%v steps down in %d ticks, before a quorum can answer it (CheckQuorum)", l.ID, ticks))
 	}
 }
 
@@ -178,12 +141,12 @@ func (o *outlook) applyChanges(n *view.Node) (applied bool) {
 	for index := nodefacts.NextChange(n, last); index != 0 && n.Up; index = nodefacts.NextChange(n, last) {
 		was := n.Config.Has(n.ID)
 		n.Config, n.Applied, applied = nodefacts.ConfigAfterEntry(n.Config, n.Log.Entry(index)), index, true
-		if n.Role == view.Leader {
-			o.leadWithChange(n, index)
+		if n.Role == view.Leader && o.Timing.StepDown && !n.Config.IsVoter(n.ID) {
+			n.Role, n.Lead = view.Follower, 0
 		}
 		isRemoved := was && !n.Config.Has(n.ID)
 		if isRemoved && !o.missesRemoval(n, last) && !o.lingers(n) && !o.isAddedAgain(n) {
-			o.stop(n, say.New("%v stops when it has applied %s", n.ID, nodefacts.SayEntryAt(n, index)))
+			n.Up, n.Removed = false, true
 		}
 	}
 	return applied
@@ -216,45 +179,4 @@ func (o *outlook) missesRemoval(n *view.Node, last uint64) bool {
 		return nodefacts.ConfigAfter(n, last).Has(n.ID)
 	}
 	return nodefacts.NextChange(n, last) != 0
-}
-
-// leadWithChange notes what becomes of a leader that has applied the change at an index.
-func (o *outlook) leadWithChange(l *view.Node, index uint64) {
-	switch {
-	case o.Timing.StepDown && !l.Config.IsVoter(l.ID):
-		l.Role, l.Lead = view.Follower, 0
-		o.setFate(l, say.New("%v steps down when it has applied %s (StepDownOnRemoval)", l.ID, nodefacts.SayEntryAt(l, index)))
-	case !o.commits(l) && o.fates[l.ID] == nil:
-		o.setFate(l, o.lossOfQuorum(l, index))
-	}
-}
-
-// lossOfQuorum says why a leader cannot commit after it has applied the change at an index.
-func (o *outlook) lossOfQuorum(l *view.Node, index uint64) *say.Text {
-	if nodefacts.NextChange(l, l.Log.Last()) != 0 { // one answer can commit both
-		return say.New("%v has not applied %s, and its log has a further change", l.ID, nodefacts.SayEntryAt(l, index))
-	}
-	answersLater := func(id view.NodeID) bool {
-		kind := o.Promise(l.ID, id).Kind
-		return o.acknowledges(l, id) || kind == view.NodeStalled || kind == view.AppendStalled
-	}
-	if l.Config.Majority(answersLater) {
-		return say.New("%v needs a stalled voter when it has applied %s", l.ID, nodefacts.SayEntryAt(l, index))
-	}
-	return say.New("%v reaches no quorum when it has applied %s", l.ID, nodefacts.SayEntryAt(l, index))
-}
-
-func (o *outlook) stop(n *view.Node, why *say.Text) {
-	if n.Kind == view.SteppedProgram { // a program need not stop
-		why = say.New("%v is being removed from the cluster", n.ID)
-	}
-	n.Up, n.Removed = false, true
-	o.setFate(n, why)
-}
-
-func (o *outlook) setFate(n *view.Node, fate *say.Text) {
-	if o.fates == nil {
-		o.fates = map[view.NodeID]*say.Text{}
-	}
-	o.fates[n.ID] = fate
 }

@@ -6,26 +6,14 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/internal/model/nodefacts"
-	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
 // This file lets the nodes of an outlook receive the messages that are under way.
 
-// receiveAll lets the nodes receive the messages that are under way. In a long outlook, the election timeouts that end
-// before a leader is heard come between them.
+// receiveAll lets the nodes receive the messages that are under way.
 func (o *outlook) receiveAll() {
-	candidates, firstTimeout := o.earlyCandidates()
-	early := min(o.within, firstTimeout-1)
-	o.queue = nodefacts.Arrivals(o.now, 0, early, o.expectedMessages)
-	o.deliver()
-	if len(candidates) == 0 {
-		return
-	}
-	for _, n := range candidates {
-		o.campaign(n, "")
-	}
-	o.queue = append(o.queue, nodefacts.Arrivals(o.now, early+1, nodefacts.Forever, o.expectedMessages)...)
+	o.queue = nodefacts.Arrivals(o.now, 0, o.within, o.expectedMessages)
 	o.deliver()
 }
 
@@ -36,21 +24,6 @@ func (o *outlook) deliver() {
 		o.queue = o.queue[1:]
 		o.receive(next)
 	}
-}
-
-// earlyCandidates returns the voters whose election timeouts end before the next message of a stalled or distant leader
-// arrives, and when the first one ends. A pre-vote changes no term, so there are none with PreVote.
-func (o *outlook) earlyCandidates() (candidates []*view.Node, first int) {
-	first = nodefacts.Forever
-	if o.within != nodefacts.Forever || o.Timing.PreVote {
-		return nil, first
-	}
-	for _, n := range o.now.Nodes {
-		if timeout := earlyTimeout(o.now, n); timeout != nodefacts.Forever && o.timesOut(n.ID) {
-			candidates, first = append(candidates, o.Node(n.ID)), min(first, timeout)
-		}
-	}
-	return candidates, first
 }
 
 // receive lets a node receive a message. It follows raft.Step.
@@ -72,7 +45,7 @@ func (o *outlook) receive(m *view.Message) {
 	}
 	if m.Term > n.Term && raisesTerm(o.now, m, n) {
 		o.sendNewCommit(n)
-		o.depose(n, m.Term, m.From)
+		depose(n, m.Term)
 	}
 	switch {
 	case m.Type == raftpb.MsgTimeoutNow && n.Role == view.Follower && o.mayCampaign(n):
@@ -220,20 +193,15 @@ func raisesTerm(v *view.View, m *view.Message, n *view.Node) bool {
 	return true
 }
 
-// depose makes a node a follower at a higher term, which it has from node `by`.
-func (o *outlook) depose(n *view.Node, term uint64, by view.NodeID) {
-	for _, l := range o.Nodes {
-		if l.Up && l.Role == view.Leader && l.Term < term && o.fates[l.ID] == nil {
-			o.setFate(l, say.New("%v is about to lose its quorum to the higher term %d of %v", l.ID, term, by))
-		}
-	}
+// depose makes a node a follower at a higher term.
+func depose(n *view.Node, term uint64) {
 	n.Term, n.Role, n.Lead = term, view.Follower, 0
 }
 
 // campaign lets a node ask for votes. context is that of its MsgVotes.
 func (o *outlook) campaign(n *view.Node, context string) {
 	term := n.Term + 1
-	o.depose(n, term, n.ID)
+	depose(n, term)
 	for _, id := range nodefacts.AllVoters(n.Config) {
 		if !o.Obstacle(n.ID, id).Lasting() {
 			o.queue = append(o.queue, &view.Message{Type: raftpb.MsgVote, From: n.ID, To: id, Term: term, Context: context})

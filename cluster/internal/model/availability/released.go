@@ -15,9 +15,9 @@ func ReleasedAvailable() []func(*view.View) bool {
 
 // availableIn040 is also true while uncommitted entries fill MaxUncommittedEntriesSize.
 func availableIn040(v *view.View) bool {
-	soon := outlookOf(v, commitTime(v))
+	soon := outlookOf(v)
 	soon.ignoresUncommitted = true
-	return slices.ContainsFunc(v.Leaders(), func(id view.NodeID) bool { return soon.hindrance(v.Node(id)) == nil })
+	return slices.ContainsFunc(v.Leaders(), func(id view.NodeID) bool { return soon.canCommit(v.Node(id)) })
 }
 
 // availableIn030 is true if the links connect a leader with a majority that runs and sends.

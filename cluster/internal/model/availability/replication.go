@@ -3,8 +3,6 @@ package availability
 import (
 	"cmp"
 
-	"go.etcd.io/etcd/raft/v3/raftpb"
-
 	"raftviz/cluster/internal/model/nodefacts"
 	"raftviz/cluster/view"
 )
@@ -19,7 +17,7 @@ func (o *outlook) lead(l *view.Node) bool {
 		change = nodefacts.NextChange(l, l.Log.Last())
 	}
 	if by := o.answersWithHigherTerm(l); by != nil && !o.appliesBeforeAnswer(l, change, by.ID) {
-		o.depose(l, by.Term, by.ID)
+		depose(l, by.Term)
 		return true
 	}
 	isOvertaken := o.transferOvertakes(l, change)
@@ -29,14 +27,6 @@ func (o *outlook) lead(l *view.Node) bool {
 	}
 	o.broadcast(l)
 	if change != 0 && o.applyChanges(l) {
-		if o.within == nodefacts.Forever && answersTooSlowly(o.now, o.now.Node(l.ID), l.Config) {
-			l.Role = view.Follower
-		}
-		return true
-	}
-	leave := raftpb.Entry{Type: raftpb.EntryConfChangeV2}
-	if change == 0 && o.leavesJoint(l) && nodefacts.CanApply(l.Config, &leave) {
-		o.appendEntries(l, []raftpb.Entry{leave})
 		return true
 	}
 	if (isOvertaken || !o.commits(l)) && o.completesTransfer(l) {
@@ -51,6 +41,22 @@ func (o *outlook) lead(l *view.Node) bool {
 func (o *outlook) completesTransfer(l *view.Node) bool {
 	n := o.Node(l.Transferee)
 	return n != nil && o.getsTimeoutNow(l, n) && o.mayCampaign(n)
+}
+
+// mayCampaign reports whether a node asks for votes when its election timeout ends. raft refuses while a committed change
+// of the configuration is not applied (hup in raft.go), and it learns of applied entries only in Advance.
+func (o *outlook) mayCampaign(later *view.Node) bool {
+	now := o.now.Node(later.ID)
+	if !later.Up || later.Config == nil || !later.Config.IsVoter(later.ID) {
+		return false
+	}
+	return nodefacts.Advances(now) && !nodefacts.OwesAdvance(now) || !hasUnadvancedChange(now, later.Log, later.Commit)
+}
+
+// getsTimeoutNow reports whether a leader is going to send MsgTimeoutNow to a node. It does that when the transferee has
+// caught up.
+func (o *outlook) getsTimeoutNow(l, n *view.Node) bool {
+	return n.ID == l.Transferee && o.acknowledges(l, n.ID) && l.ProgressOf(n.ID).Match < l.Log.Last()
 }
 
 // transferOvertakes reports whether a transferee deposes a leader while the commit of a change waits for a stalled voter.
@@ -90,22 +96,6 @@ func (o *outlook) commitsBacklogAtOnce(l *view.Node, change uint64) bool {
 		return false
 	}
 	return !l.Config.Majority(func(id view.NodeID) bool { return isLeader(id) || l.ProgressOf(id).Next > change })
-}
-
-// leavesJoint reports whether raft is going to propose the end of a leader's joint configuration. A short outlook has only
-// the entries that exist. A node with its own Ready loop can miss the moment.
-func (o *outlook) leavesJoint(l *view.Node) bool {
-	isUsual := !l.Loop.Own && appliesChanges(l)
-	autoLeaveIsDue := l.Config.AutoLeave && l.PendingConfIndex <= l.Applied
-	return o.within == nodefacts.Forever && isUsual && autoLeaveIsDue && !o.transfersFirst(l)
-}
-
-// transfersFirst reports whether a leader transfers its leadership before raft can propose to leave a joint configuration.
-// raft 3.7 drops that proposal during a transfer. raft 3.5 appends it, so the transfer comes first only if the joint
-// configuration is not committed yet.
-func (o *outlook) transfersFirst(l *view.Node) bool {
-	now := o.now.Node(l.ID)
-	return o.completesTransfer(l) && (l.Raft != view.Raft35 || now.Commit < now.PendingConfIndex)
 }
 
 // answersWithHigherTerm returns a member that answers the leader's next message with a higher term, nil for none. Without
@@ -149,18 +139,10 @@ func (o *outlook) broadcast(l *view.Node) {
 			continue
 		}
 		n.Term, n.Role, n.Lead = l.Term, view.Follower, l.ID
-		known := n.Commit
-		switch {
-		case !o.acknowledges(l, n.ID):
-			o.sendWithoutAnswers(l, n)
-		case o.answersAfterLead(l, n): // it gets nothing more
-		case o.getsOnlyProbes(l, n):
-			n.Log = l.Log.UpTo(lastThatFits(l.Log, l.ProgressOf(n.ID).Next, l.Log.Last(), o.Timing.MessageBytes))
-		default:
+		if o.acknowledges(l, n.ID) {
 			catchUp(l, n)
-		}
-		if n.ID == o.uninformed {
-			n.Commit = known
+		} else {
+			o.sendWithoutAnswers(l, n)
 		}
 		o.applyChanges(n)
 	}

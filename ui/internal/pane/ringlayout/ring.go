@@ -16,12 +16,8 @@ type Spec struct {
 	W, H int
 	// Nodes is the number of nodes.
 	Nodes int
-	// Deprecated: HasTimersElsewhere has no effect.
-	HasTimersElsewhere bool
 	// Founders is the number of nodes at the start, 0 for all. The later ones take the seats that these leave free.
 	Founders int
-	// Deprecated: AllowsFlat has no effect.
-	AllowsFlat bool
 	// Level is the detail of the picture.
 	Level Level
 	// HasProgress is set if the numbers include those of the leader. They then get rows of their own beside narrow logs.

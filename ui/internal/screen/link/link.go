@@ -41,15 +41,12 @@ type Link struct {
 	Node int
 }
 
-// String returns the fragment without "#", in the oldest format that has its fields. A packed text comes last, so that
+// String returns the fragment without "#", in the newest format. A packed text comes last, so that
 // its checksum detects a link that was cut off.
 func (l Link) String() string {
-	text := "v=1"
-	switch {
-	case l.Name != "":
-		text = "v=3&name=" + pack(l.Name) // chats would change some characters
-	case l.Markdown != "":
-		text = "v=2"
+	text := "v=3"
+	if l.Name != "" {
+		text += "&name=" + pack(l.Name) // chats would change some characters
 	}
 	add := func(present bool, name string, value any) {
 		if present {

@@ -81,7 +81,7 @@ func TestShareRefusesALessonThatIsTooLarge(t *testing.T) {
 }
 
 func TestALinkToALessonLeavesTheProgressUntilTheReaderMoves(t *testing.T) {
-	const address = testPage + "#v=1&lesson=election&step=3&ran=1"
+	const address = testPage + "#v=3&lesson=election&step=3&ran=1"
 	p := openAtHome(t, 120, 40)
 	p.Enter("open " + address)
 	if got := p.shared(); got != address || p.M.Mode().Lesson().Step != 2 {

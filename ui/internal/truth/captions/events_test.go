@@ -11,7 +11,7 @@ import (
 	"raftviz/cluster/view"
 )
 
-// kinds has the words with which a caption of any release tells a kind of event.
+// kinds has the words with which a caption tells a kind of event.
 var kinds = map[string]*regexp.Regexp{
 	"a new leader":        regexp.MustCompile(`has won|now a leader|became leader|majority of the votes, and leads`),
 	"a campaign":          regexp.MustCompile(`candidate|started an election|waits for the votes|votes that it needs|campaigns|only voter|would get the votes|timeout has ended|split`),
@@ -19,12 +19,6 @@ var kinds = map[string]*regexp.Regexp{
 	"a commit":            regexp.MustCompile(`(?:is|are|has|as|now) committed|commit index|committed (?:up to|index)`),
 	"a change of members": regexp.MustCompile(`member|voter|learner|configuration|removed|removal|quorum`),
 	"a crash":             regexp.MustCompile(`(?:is|are|gone) down|crashed|No node is up|has stopped`),
-	"a restart":           regexp.MustCompile(`from its disk|runs again|has started\.|restarted`),
-	"a vote":              regexp.MustCompile(`its vote|voted for|vote for`),
-	"a rejection":         regexp.MustCompile(`rejects|did not match|refuse`),
-	"an overwritten log":  regexp.MustCompile(`overwr[io]te|is gone`),
-	"a snapshot":          regexp.MustCompile(`snapshot|MsgSnap`),
-	"an append":           regexp.MustCompile(`has appended|has received`),
 }
 
 // listEvents returns the kinds that a step must tell. It compares the nodes, and reads none of the step's events.

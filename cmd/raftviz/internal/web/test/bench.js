@@ -83,7 +83,7 @@ async function lessons() {
   }
   await shows(page, /Explore a cluster/);
   for (let n = 0; n < fs.readdirSync(`${root}/walkthrough/course/en`).length; n++) {
-    await timed(() => page.goto(`${address}#v=1&lesson=${n}`));
+    await timed(() => page.goto(`${address}#v=3&lesson=${n}`));
     // The key } ends a step that plays. The key 1 answers a question, if there is one. X skips a task.
     while ((await progress()).includes("finished = false")) {
       await page.waitForTimeout(100); // the progress is saved before the step is drawn

@@ -41,7 +41,7 @@ test("the commands of the debugger work, with a link for raft's source", async (
 });
 
 test("a lesson goes on after a reload, also in Chinese", async () => {
-  const page = await open(`${address}#v=1&lesson=election&step=2&ran=1`);
+  const page = await open(`${address}#v=3&lesson=election&step=2&ran=1`);
   await shows(page, /── 2 of \d+/);
   await press(page, "step");
   await shows(page, /── 3 of \d+[^]*space run/);
@@ -93,7 +93,7 @@ test("a link opens the same step and view for somebody else, in a frame of anoth
 });
 
 test("the text of a link stays text", async () => {
-  const page = await open(`${address}#v=1&lesson=<img src=x>%1b[2J`);
+  const page = await open(`${address}#v=3&lesson=<img src=x>%1b[2J`);
   await shows(page, /bad link: there is no lesson "<img src=x>\\x1b\[2J"/);
   await page.goto(sessionLink("until leader != 0\nput k '<img src=x>'\nsettle"));
   assert.match(await shows(page, /opened from a link/), /<img src=x>/);

@@ -6,7 +6,7 @@ import { address, open, run, shows } from "./browser.js";
 
 export const home = /Explore a cluster/;
 export const press = (page, name) => page.getByRole("button", { name, exact: true }).click();
-export const sessionLink = (script) => `${address}#v=1&session=${deflateSync(script).toString("base64url")}`;
+export const sessionLink = (script) => `${address}#v=3&session=${deflateSync(script).toString("base64url")}`;
 
 /** inNotes opens a page of another site. */
 export const inNotes = (html, options) => open(`${address.replace("127.0.0.1", "localhost")}notes.html?${new URLSearchParams({ html })}`, options);

@@ -52,7 +52,7 @@ test("the picture and a sentence come before the program, and previews have a de
 test("the picture stays until a linked lesson is open, and no menu comes between", async () => {
   const page = await open("about:blank");
   const download = new Promise((resolve) => page.route("**/*.bin", resolve));
-  await page.goto(`${address}#v=1&lesson=election&step=3`);
+  await page.goto(`${address}#v=3&lesson=election&step=3`);
   const screens = await page.evaluateHandle(() => {
     const all = [];
     new MutationObserver(() => all.push(globalThis.screenText())).observe(document.body, { childList: true, subtree: true });
@@ -71,7 +71,7 @@ const headingOf = (spoken) => `── (第 *)?${spoken.match(/\d+/)[0]}\\D`;
 
 for (const [lang, step, skip, end] of [["en", "step", "[skip]", /questions answered right/], ["zh", "单步", "[跳过]", /答对/]]) {
   test(`a phone has large letters and its fixed buttons in one row, and taps are enough for a lesson (${lang})`, async () => {
-    const page = await open(`${address}?lang=${lang}#v=1&lesson=election`, { ...phone, reducedMotion: "reduce" });
+    const page = await open(`${address}?lang=${lang}#v=3&lesson=election`, { ...phone, reducedMotion: "reduce" });
     await shows(page, /── (第 *)?1[^]*n1[^]*n3[^]*n2[^]*kv/);
     assert.ok((await fontSize(page)) >= 13);
     const boxes = await page.locator("nav button:visible").evaluateAll((all) => all.map((button) => button.getBoundingClientRect().toJSON()));
@@ -105,7 +105,7 @@ for (const [lang, step, skip, end] of [["en", "step", "[skip]", /questions answe
 }
 
 test("taps mark the boxes of a whole Ready on a phone", async () => {
-  const page = await open(`${address}#v=1&lesson=practice-restarts&step=12`, { ...phone, reducedMotion: "reduce" });
+  const page = await open(`${address}#v=3&lesson=practice-restarts&step=12`, { ...phone, reducedMotion: "reduce" });
   await shows(page, /5 \[ \] CommittedEntries/);
   await tapRow(page, /^\s+2 \[ \] HardState/);
   await shows(page, /2 \[x\] HardState/);
@@ -115,7 +115,7 @@ test("taps mark the boxes of a whole Ready on a phone", async () => {
 });
 
 test("taps solve a task on a phone, and change the view", async () => {
-  const page = await open(`${address}#v=1&lesson=minority&step=15`, phone);
+  const page = await open(`${address}#v=3&lesson=minority&step=15`, phone);
   const button = (name) => page.getByRole("button", { name, exact: true }).tap();
   /** choose taps the lower edge of an item, and waits for the result. */
   async function choose(item, result) {
@@ -143,7 +143,7 @@ test("taps solve a task on a phone, and change the view", async () => {
 });
 
 test("a finger asks what breaks, and moves a call of the loop", async () => {
-  const page = await open(`${address}#v=1&lesson=loop&step=6`, phone);
+  const page = await open(`${address}#v=3&lesson=loop&step=6`, phone);
   const button = (name) => page.getByRole("button", { name, exact: true }).tap();
   await shows(page, /○ [^]*send\([^]*saveWAL/);
   await page.getByRole("button", { name: "what breaks?" }).waitFor();
@@ -197,7 +197,7 @@ test("the figure of the manual starts when it is seen, plays again, shares and s
   await press(figure, "more");
   await press(figure, "share");
   await shows(figure, /copied \d+ bytes/);
-  assert.equal(await figure.evaluate(() => location.hash), "#v=1&example=put");
+  assert.equal(await figure.evaluate(() => location.hash), "#v=3&example=put");
   await notes.keyboard.press("Escape");
   await shows(figure, /^(?![^]*a link to this screen)/);
   await notes.keyboard.insertText(":save a.raft");
@@ -213,12 +213,12 @@ test("the figure of the manual starts when it is seen, plays again, shares and s
 test("the address and the title follow the screen, and Back returns to the one before", async () => {
   const page = await atHome();
   await run(page, "walk election", /── 1 of/);
-  await hasAddress(page, "#v=1&lesson=election&step=1");
+  await hasAddress(page, "#v=3&lesson=election&step=1");
   assert.match(await page.title(), /^Ticks, timeouts.* · raftviz$/);
-  await page.evaluate((link) => navigator.clipboard.writeText(link), `${address}#v=1&amp;example=put&utm_source=chat).`);
+  await page.evaluate((link) => navigator.clipboard.writeText(link), `${address}#v=3&amp;example=put&utm_source=chat).`);
   await page.focus("#esc");
   await page.keyboard.press("Control+v");
-  await hasAddress(page, "#v=1&example=put");
+  await hasAddress(page, "#v=3&example=put");
   await page.goBack();
   await shows(page, /── 1 of/);
   await page.goBack();
@@ -227,7 +227,7 @@ test("the address and the title follow the screen, and Back returns to the one b
   await page.goForward();
   await shows(page, /── 1 of/);
   await page.goto(`${address}#v%3D1%26example%3Dcrash。`);
-  await hasAddress(page, "#v=1&example=crash");
+  await hasAddress(page, "#v=3&example=crash");
   await page.goBack();
   await shows(page, /── 1 of/);
 });
@@ -267,7 +267,7 @@ test("the keyboard reaches the buttons, and a screen reader gets the texts", asy
   await page.locator(".xterm-helper-textarea").focus();
   await page.keyboard.type(":why leader\n");
   await hears(page, /has led/);
-  await page.goto(`${address}#v=1&lesson=election&step=3`);
+  await page.goto(`${address}#v=3&lesson=election&step=3`);
   await hears(page, /^3 of \d+: [^]*\n\? .*\n +1 /);
   await page.emulateMedia({ colorScheme: "dark" });
   await press(page, "open");
@@ -275,7 +275,7 @@ test("the keyboard reaches the buttons, and a screen reader gets the texts", asy
 });
 
 test("a zoomed window keeps the size of the letters, and a link waits if motion is off", async () => {
-  const page = await open(`${address}#v=1&example=put`, { viewport: { width: 550, height: 385 }, deviceScaleFactor: 2, reducedMotion: "reduce" });
+  const page = await open(`${address}#v=3&example=put`, { viewport: { width: 550, height: 385 }, deviceScaleFactor: 2, reducedMotion: "reduce" });
   await hears(page, /to play on/);
   assert.equal(await fontSize(page), 15);
   assert.match(await text(page), /n1[^]*n2[^]*n3/);
@@ -285,7 +285,7 @@ test("a zoomed window keeps the size of the letters, and a link waits if motion 
 });
 
 test("a button and a key go from Ready to Ready", async () => {
-  const page = await open(`${address}#v=1&example=put`, { reducedMotion: "reduce" });
+  const page = await open(`${address}#v=3&example=put`, { reducedMotion: "reduce" });
   await shows(page, /client at n3 +waits for x=1/);
   await press(page, "next Ready");
   await hears(page, /The leader n3 has appended/);

@@ -41,7 +41,7 @@ test("a second download can have the name of the first", async () => {
 
 test("two tabs keep each other's progress and answers", async () => {
   const context = await browser.newContext({ viewport: { width: 1100, height: 770 }, locale: "en-US" });
-  const link = `${address}#v=1&lesson=election&step=3`;
+  const link = `${address}#v=3&lesson=election&step=3`;
   const first = await open(link, { context }), second = await open(link, { context });
   for (const page of [first, second]) await shows(page, /── 3 of \d+/);
   const stored = () => second.evaluate(() => localStorage.getItem("raftviz/progress.toml"));
@@ -55,7 +55,7 @@ test("two tabs keep each other's progress and answers", async () => {
 
 test("Back and Forward keep the moves of a task", async () => {
   const page = await atHome();
-  await page.goto(`${address}#v=1&lesson=election&step=15`);
+  await page.goto(`${address}#v=3&lesson=election&step=15`);
   await shows(page, /0 moves/);
   await run(page, "tick 1", /1 move/);
   await page.goBack();
@@ -65,7 +65,7 @@ test("Back and Forward keep the moves of a task", async () => {
 });
 
 test("commands in a lesson survive the button for the language, and a reload asks", async () => {
-  const page = await open(`${address}#v=1&lesson=election&step=2`);
+  const page = await open(`${address}#v=3&lesson=election&step=2`);
   await shows(page, /── 2 of \d+/);
   await run(page, "crash 2; print 4000 + 7", /4007/);
   const [tab] = await Promise.all([page.waitForEvent("popup"), press(page, "中文")]);
