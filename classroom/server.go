@@ -297,7 +297,7 @@ func (s *Server) place(on ssh.Session, in lang.Language, t ui.Terminal) (*place,
 		back = ui.Return{Command: returnCommand(on)}
 	}
 	back.Place = user.String()
-	seat, err := s.Hall.NewSeatFor(key, ui.Appearance{Language: in}, t, back)
+	seat, err := s.Hall.NewSeat(key, ui.Appearance{Language: in}, t, back)
 	if err != nil {
 		return nil, err
 	}

@@ -108,10 +108,6 @@ func decodeWhole(dec *gob.Decoder, p *Put) (err error) {
 	return nil
 }
 
-// IsOwnPut reports whether data begins like the result of Put.Encode. It reads only a few bytes, and is false for the puts of
-// other programs.
-func IsOwnPut(data []byte) bool { return bytes.HasPrefix(data, header) }
-
 // Describe returns the content of a normal raft entry as text: "put x=1", or "empty" for the entry
 // that a new leader appends. It also describes the entries of etcd, and those that Hide returns. Any
 // other data is "undecodable", with its size and its first characters.

@@ -104,14 +104,9 @@ func (h *Hall) Warn(problem *say.Text) { h.inner().Warn(problem) }
 // Warnings returns the current problem and each later one, until ctx ends. It also says when a problem is solved.
 func (h *Hall) Warnings(ctx context.Context) iter.Seq[*say.Text] { return h.inner().Warnings(ctx) }
 
-// NewSeat starts the screens of a guest. The guest begins with the presenter's lesson, or else with the home screen. The
-// caller must call Close.
-func (h *Hall) NewSeat(a Appearance, t Terminal, r Return) (*Seat, error) {
-	return h.NewSeatFor(GuestKey{}, a, t, r)
-}
-
-// NewSeatFor is NewSeat for a guest whose hand-ins belong to a key.
-func (h *Hall) NewSeatFor(key GuestKey, a Appearance, t Terminal, r Return) (_ *Seat, err error) {
+// NewSeat starts the screens of a guest, whose hand-ins belong to key unless that is zero. The guest begins with the
+// presenter's lesson, or else with the home screen. The caller must call Close.
+func (h *Hall) NewSeat(key GuestKey, a Appearance, t Terminal, r Return) (_ *Seat, err error) {
 	s, err := h.inner().NewSeat(class.GuestKey(key), a.forScreen(), class.Terminal(t), class.Return(r))
 	return (*Seat)(s), withStatus(err)
 }

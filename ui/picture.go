@@ -66,14 +66,9 @@ func (p Picture) ExportLesson(ctx context.Context, l *walkthrough.Lesson, withTe
 	return withStatus(p.inner().ExportLesson(ctx, l, withText, answers, to))
 }
 
-// CheckMarks draws each step of a lesson at 80×24, without a terminal. It returns an error for the first mark whose item is
-// not visible together with its text. The lesson must have passed its own Check.
-func CheckMarks(l *walkthrough.Lesson) (err error) {
-	_, err = CheckPictures(l)
-	return err
-}
-
-// CheckPictures is like CheckMarks. It also returns a warning for each step whose picture lacks its ring, a crash or a cut.
+// CheckPictures draws each step of a lesson at 80×24, without a terminal. It returns an error for the first mark whose item is
+// not visible together with its text, and a warning for each step whose picture lacks its ring, a crash or a cut. The lesson
+// must have passed its own Check.
 func CheckPictures(l *walkthrough.Lesson) (warnings []error, err error) {
 	warnings, err = pictures.Check(l)
 	return warnings, withStatus(err)

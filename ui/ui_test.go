@@ -33,7 +33,7 @@ func TestAWrongAppearanceHasAnExitStatus(t *testing.T) {
 	wrong := Appearance{Theme: "pink"}
 	p := Picture{Script: "internal/screen/examples/put.raft", Width: 80, Height: 24, Appearance: wrong}
 	_, ofScreenshot := p.Screenshot(Newest, "a.txt")
-	_, ofSeat := NewHall(1).NewSeat(wrong, Terminal{}, Return{})
+	_, ofSeat := NewHall(1).NewSeat(GuestKey{}, wrong, Terminal{}, Return{})
 	ofLesson := p.ExportLesson(t.Context(), walkthrough.Own("en").Find("election"), false, true, t.TempDir())
 	for i, err := range []error{ofScreenshot, ofSeat, ofLesson, p.Record(io.Discard, 1), p.RecordSVG(io.Discard, 1)} {
 		if exit, ok := errors.AsType[*ExitError](err); !ok || exit.Code != 2 {

@@ -13,7 +13,7 @@ type omission struct {
 }
 
 // SourceForReaders returns the text of the lesson without the speaker's notes. If the lesson withholds its solutions, the
-// text lacks them too, and only ParseLinked accepts it.
+// text lacks them too, and only ParseLinkedAs accepts it.
 func (l *Lesson) SourceForReaders() string {
 	lines := strings.Split(l.source, "\n")
 	for _, o := range slices.Backward(l.omissions) {

@@ -61,10 +61,8 @@ func parse(file, source, linkKey string) (*Lesson, error) {
 	return p.lesson, nil
 }
 
-// ParseLinked is Parse for a lesson that has no file, because it comes from a link. Its Key depends on its text.
-func ParseLinked(source string) (*Lesson, error) { return ParseLinkedAs("", source) }
-
-// ParseLinkedAs is ParseLinked for a link that also has the OrderName of the lesson.
+// ParseLinkedAs is Parse for a lesson that has no file, because it comes from a link. Its Key depends on its text.
+// orderName is the OrderName of the lesson, "" if the link has none.
 func ParseLinkedAs(orderName, source string) (*Lesson, error) {
 	l, err := parse("lesson", source, fmt.Sprintf("link:%.8x", sha256.Sum256([]byte(source))))
 	if err == nil {

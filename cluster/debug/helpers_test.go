@@ -51,7 +51,7 @@ func runGo(t testing.TB, dir string, args ...string) string {
 // edited returns the small node with edits, which are pairs of an old and a new text.
 func edited(t testing.TB, edits ...string) string {
 	t.Helper()
-	source := program.SmallNode()
+	source := labtest.JoinGoFiles(program.SmallNodeFiles())
 	for i := 0; i < len(edits); i += 2 {
 		if !strings.Contains(source, edits[i]) {
 			t.Fatalf("the small node has no %q", edits[i])

@@ -14,7 +14,7 @@ import (
 )
 
 func TestSmallNodeImportsNothingOfRaftviz(t *testing.T) {
-	file, err := parser.ParseFile(token.NewFileSet(), "main.go", SmallNode(), parser.ImportsOnly)
+	file, err := parser.ParseFile(token.NewFileSet(), "main.go", labtest.JoinGoFiles(SmallNodeFiles()), parser.ImportsOnly)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -25,11 +25,10 @@ func TestSmallNodeImportsNothingOfRaftviz(t *testing.T) {
 	}
 }
 
-// SmallNode was one file in 0.7.0 and 0.8.0, and programs write it as main.go.
 func TestSmallNodeIsAWholeProgram(t *testing.T) {
 	labtest.OnlyLong(t)
 	file := filepath.Join(t.TempDir(), "main.go")
-	if err := os.WriteFile(file, []byte(SmallNode()), 0o600); err != nil {
+	if err := os.WriteFile(file, []byte(labtest.JoinGoFiles(SmallNodeFiles())), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	if out, err := exec.Command("go", "build", "-o", os.DevNull, file).CombinedOutput(); err != nil {
@@ -44,7 +43,7 @@ func TestTheStoreImportsNothingOfEtcd(t *testing.T) {
 }
 
 func TestNoLineOfSmallNodeIsLongerThan120Columns(t *testing.T) {
-	for line := range strings.Lines(SmallNode()) {
+	for line := range strings.Lines(labtest.JoinGoFiles(SmallNodeFiles())) {
 		if shown := strings.ReplaceAll(strings.TrimRight(line, "\r\n"), "\t", "    "); len(shown) > 120 {
 			t.Errorf("%q has %d columns", shown, len(shown))
 		}
@@ -53,7 +52,7 @@ func TestNoLineOfSmallNodeIsLongerThan120Columns(t *testing.T) {
 
 // The code pane shows the loop from its "for", and indents each level by two columns.
 func TestLoopOfSmallNodeFitsIn44Columns(t *testing.T) {
-	_, rest, found := strings.Cut(SmallNode(), "\nfunc readyLoop(")
+	_, rest, found := strings.Cut(labtest.JoinGoFiles(SmallNodeFiles()), "\nfunc readyLoop(")
 	if !found {
 		t.Fatal("the file has no function readyLoop")
 	}

@@ -75,9 +75,6 @@ func (r Rule) Applies(async bool) bool {
 // All returns all rules of the Ready contract, without None. The caller owns the slice.
 func All() []Rule { return (Every &^ Algorithm).Rules() }
 
-// Names returns the names of the rules of All.
-func Names() []string { return (Every &^ Algorithm).Names() }
-
 // Names returns the names of the rules in the set, in order. The list is never nil.
 func (s Set) Names() []string { return say.Each(s.Rules(), Rule.String) }
 

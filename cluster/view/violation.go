@@ -35,12 +35,6 @@ func (p Property) String() string { return propertyNames[p] }
 // OnlyRecorded reports whether the property is checked only in recordings.
 func (p Property) OnlyRecorded() bool { return p == SingleVote || p == CommitMonotonicity }
 
-// NumAlwaysChecked returns the number of properties that are checked after each step of a cluster. Linearizability is
-// checked on demand.
-func NumAlwaysChecked() int {
-	return len(slices.DeleteFunc(Properties(), func(p Property) bool { return p == Linearizability || p.OnlyRecorded() }))
-}
-
 // Properties returns all properties, without NoProperty. The caller owns the slice.
 func Properties() []Property { return upTo(endOfProperties - 1) }
 

@@ -17,7 +17,7 @@ import (
 	"raftviz/cluster/view"
 )
 
-// These are the module files of program.SmallNode. `make program-module` writes them.
+// These are the module files of the small node. `make program-module` writes them.
 var (
 	//go:embed smallnode/go.mod.txt
 	smallNodeMod string

@@ -123,7 +123,7 @@ func (c *collector) unpack(path string, a *archive) (err error) {
 	if a.depth() > maxZipDepth {
 		return say.Errorf("it is packed more than %d times", maxZipDepth)
 	}
-	return load.UnpackRenamed(path, a.folder, func(size int64) error {
+	return load.Unpack(path, a.folder, func(size int64) error {
 		_ = c.bar.Add64(size)
 		return cmp.Or(c.ctx.Err(), a.admit(size))
 	}, func(entries []*zip.File) error {

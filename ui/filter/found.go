@@ -123,16 +123,6 @@ func (f *Found) Done(steps int) int {
 	return (f.To - f.From) * 100 / (steps - f.oldest)
 }
 
-// scan returns the events that match in the steps from..to-1, ordered by step. While it runs, other
-// goroutines may use the lab.
-func (f *Found) scan(lab *cluster.Lab, from, to int) []Ref {
-	var found []Ref
-	for kept := lab.Kept(); from < to; from++ {
-		found = f.appendMatches(found, kept, from, new(int))
-	}
-	return found
-}
-
 // appendMatches appends the events of a step that match, if it is still kept. It adds the size of their rows to read.
 func (f *Found) appendMatches(found []Ref, kept *history.Kept, number int, read *int) []Ref {
 	if number < kept.Oldest() {

@@ -39,13 +39,8 @@ type slot struct {
 // displace the other entries.
 const minCountedStrip = 14
 
-// NewStrip returns a strip with the newest entries that fit in columns.
-func NewStrip(in lang.Language, nodes []*view.Node, columns int) Strip {
-	return NewFoldedStrip(in, nodes, nil, columns)
-}
-
-// NewFoldedStrip is like NewStrip, but each fold has one tile.
-func NewFoldedStrip(in lang.Language, nodes []*view.Node, folds view.Folds, columns int) Strip {
+// NewStrip returns a strip with the newest entries that fit in columns. Each fold has one tile.
+func NewStrip(in lang.Language, nodes []*view.Node, folds view.Folds, columns int) Strip {
 	var last, term uint64
 	for _, n := range nodes {
 		if !n.Removed || n.Up { // the log of a removed node that is down needs no space

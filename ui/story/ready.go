@@ -32,9 +32,6 @@ func ReadyAt(step func(int) *view.Step, oldest, at int) *say.Text {
 	return news
 }
 
-// Ready is ReadyAt for a single step. It cannot say that a leader has stepped down, or that an entry was overwritten.
-func Ready(s *view.Step) *say.Text { return ReadyAt(func(int) *view.Step { return s }, s.Step, s.Step) }
-
 // caption has what the caption of a Ready depends on. Each method for a part returns nil if the Ready has no such part.
 type caption struct {
 	*view.Ready

@@ -60,12 +60,8 @@ func (f *inputs) addArchive(path string, depth int) (bool, error) {
 
 // Unpack writes the regular files of one archive into a folder, within the limits of Open. It calls admit with the size
 // of each entry before it reads that entry, and stops at its error. It leaves archives in the archive packed.
-func Unpack(path, folder string, admit func(size int64) error) error {
-	return UnpackRenamed(path, folder, admit, nil)
-}
-
-// UnpackRenamed is like Unpack, but lets rename change the names of a ZIP's entries first. rename can be nil.
-func UnpackRenamed(path, folder string, admit func(size int64) error, rename func([]*zip.File) error) error {
+// rename changes the names of a ZIP's entries first, and can be nil.
+func Unpack(path, folder string, admit func(size int64) error, rename func([]*zip.File) error) error {
 	file, err := os.Open(path)
 	if err != nil {
 		return err

@@ -29,7 +29,9 @@ import (
 const saveCall, sendCall = "saveWAL(rd) // rd.HardState, rd.Entries", "send(rd.Messages)"
 
 // sendsFirst is the small node with the mistake of sending before it saves.
-func sendsFirst() string { return sendBeforeSave.Replace(smallnode.SmallNode()) }
+func sendsFirst() string {
+	return sendBeforeSave.Replace(labtest.JoinGoFiles(smallnode.SmallNodeFiles()))
+}
 
 var sendBeforeSave = strings.NewReplacer("\t\t\t"+sendCall+"\n", "", saveCall, sendCall+"\n\t\t\t"+saveCall)
 
@@ -102,7 +104,7 @@ func TestTheScreenOfAProgram(t *testing.T) {
 	labtest.OnlyLong(t)
 	pids := t.TempDir()
 	const put = "s.values[c.Key] = c.Val"
-	source := strings.Replace(smallnode.SmallNode(), put, `if println("got", c.Key); c.Key == "/boom" {`+"\npanic(\"planted\")\n}\n"+put, 1)
+	source := strings.Replace(labtest.JoinGoFiles(smallnode.SmallNodeFiles()), put, `if println("got", c.Key); c.Key == "/boom" {`+"\npanic(\"planted\")\n}\n"+put, 1)
 	node := buildNode(t, source+fmt.Sprintf("func init() { os.WriteFile(fmt.Sprint(%q, os.Getpid()), nil, 0o600) }\n", pids+"/"))
 	for name, test := range map[string]func(*screen){
 		"marks": marksTheNextLine, "call": opensTheCall, "kill": showsAKill, "panic": showsAPanic, "unknown": saysWhatIsUnknown,
@@ -130,7 +132,7 @@ func TestTheHeaderAgreesWithTheVerdictOnAProgramsReads(t *testing.T) {
 	// The key "log" appends its values. n2 ignores the value 2.
 	const put = "s.values[c.Key] = c.Val"
 	const planted = `if c.Key == "/log" { s.values[c.Key] += c.Val } else if os.Args[2] != "2" || c.Val != "2" { ` + put + ` }`
-	s := buildNode(t, strings.Replace(smallnode.SmallNode(), put, planted, 1)).open(t, "settle", "campaign 1", "settle")
+	s := buildNode(t, strings.Replace(labtest.JoinGoFiles(smallnode.SmallNodeFiles()), put, planted, 1)).open(t, "settle", "campaign 1", "settle")
 	s.Do("put log a", "put log b", "settle", "read log", "settle")
 	s.Press("6")
 	s.Shows("linearizability is not checked: the values of log", "no violation")
@@ -144,7 +146,7 @@ func TestTheStoresOfAProgramHaveTheAnswersOfTheLastComparison(t *testing.T) {
 	// Each node stores its own ID under "own". n2 ignores the value 2.
 	const put = "s.values[c.Key] = c.Val"
 	const planted = `if c.Key == "/own" { s.values[c.Key] = os.Args[2] } else if os.Args[2] != "2" || c.Val != "2" { ` + put + ` }`
-	node := buildNode(t, strings.Replace(smallnode.SmallNode(), put, planted, 1))
+	node := buildNode(t, strings.Replace(labtest.JoinGoFiles(smallnode.SmallNodeFiles()), put, planted, 1))
 	t.Run("against the log", func(t *testing.T) {
 		s := node.open(t, "settle", "campaign 1", "settle", "put x 1", "compare")
 		s.Press("6")
@@ -334,7 +336,7 @@ func TestAnEditIsNoticedAndRebuilt(t *testing.T) {
 	s.Shows("does not compile")
 
 	// The new build saves and sends in one statement.
-	writeNode(t, strings.NewReplacer(sendCall, "", saveCall, "{ saveWAL(rd); "+sendCall+" }").Replace(smallnode.SmallNode()))
+	writeNode(t, strings.NewReplacer(sendCall, "", saveCall, "{ saveWAL(rd); "+sendCall+" }").Replace(labtest.JoinGoFiles(smallnode.SmallNodeFiles())))
 	s.SetMaxWait(0)
 	s.OpenPrompt("rebuild")
 	update(tea.KeyMsg{Type: tea.KeyEnter})
@@ -350,7 +352,7 @@ func TestAnEditIsNoticedAndRebuilt(t *testing.T) {
 func TestWhatBreaksPlaysTheFirstBugOfAProgram(t *testing.T) {
 	labtest.OnlyLong(t)
 	// This mistake has only one harm. Of several, the first would depend on the speed of the workers.
-	s := buildNode(t, strings.Replace(smallnode.SmallNode(), "s.values[c.Key] = c.Val", "", 1)).open(t)
+	s := buildNode(t, strings.Replace(labtest.JoinGoFiles(smallnode.SmallNodeFiles()), "s.values[c.Key] = c.Val", "", 1)).open(t)
 	s.SetMaxWait(time.Hour)
 	s.Press("!")
 	s.Shows("Found: A store does not have the last put")

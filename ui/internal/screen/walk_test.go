@@ -425,7 +425,7 @@ func TestAReadyThatTheProgramHasChangedKeepsItsOwnValue(t *testing.T) {
 
 func TestAProgramWithoutLinesSaysSo(t *testing.T) {
 	labtest.OnlyLong(t)
-	node := buildWithLines(t, func() { writeNode(t, smallnode.SmallNode()) }, false)
+	node := buildWithLines(t, func() { writeNode(t, labtest.JoinGoFiles(smallnode.SmallNodeFiles())) }, false)
 	s := builtNode(func() *session.Session {
 		on := node()
 		_, err := on.Do("cluster")

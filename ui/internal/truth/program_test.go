@@ -70,7 +70,7 @@ func buildSmallNode(t *testing.T) func() *session.Session {
 		save, `if makes("panic", rd) { panic("planted") } else if !makes("no-save", rd) { `+save+` }`,
 		advance, `if !makes("no-advance", rd) { `+advance+` }`,
 	)
-	files := map[string][]byte{"main.go": []byte(plant.Replace(program.SmallNode()) + mistakes)}
+	files := map[string][]byte{"main.go": []byte(plant.Replace(labtest.JoinGoFiles(program.SmallNodeFiles())) + mistakes)}
 	for _, name := range []string{"go.mod", "go.sum"} {
 		text, err := os.ReadFile("../../../cmd/raftviz/smallnode/" + name + ".txt")
 		if err != nil {

@@ -133,14 +133,14 @@ func (p *pane) room() int { return p.narrowest - 2 - 2*p.pad }
 func (p *pane) placeStrip(nodes []*view.Node) {
 	folds := p.f.View().FoldLogs(nodes)
 	if !p.slim() {
-		p.strip = paint.NewFoldedStrip(p.f.Language, nodes, folds, p.room()-max(p.label, 5))
+		p.strip = paint.NewStrip(p.f.Language, nodes, folds, p.room()-max(p.label, 5))
 		p.stripColumn = p.valueColumn(p.strip.Scale)
 		return
 	}
-	p.strip = paint.NewFoldedStrip(p.f.Language, nodes, folds, p.room())
+	p.strip = paint.NewStrip(p.f.Language, nodes, folds, p.room())
 	for p.strip.Scale != p.f.T("log") && p.stripColumn < grid.Width(p.strip.Scale) {
 		p.stripColumn = grid.Width(p.strip.Scale)
-		p.strip = paint.NewFoldedStrip(p.f.Language, nodes, folds, p.room()-p.stripColumn)
+		p.strip = paint.NewStrip(p.f.Language, nodes, folds, p.room()-p.stripColumn)
 	}
 }
 

@@ -112,7 +112,7 @@ func TestTheTitleNamesOnlyCallsOfTheProgram(t *testing.T) {
 		}
 		matches(t, titles, "it waits.*cause: ")
 		for _, call := range calls.FindAllStringSubmatch(titles, -1) {
-			if name := call[1]; name == "Step" || !strings.Contains(program.SmallNode(), "."+name+"(") {
+			if name := call[1]; name == "Step" || !strings.Contains(labtest.JoinGoFiles(program.SmallNodeFiles()), "."+name+"(") {
 				t.Errorf("after %s, the title has a call of %s", lines, name)
 				break
 			}

@@ -43,9 +43,6 @@ type ready struct {
 	MustSync         bool
 }
 
-// Values returns a struct with the fields of raft.Ready, so that a test can compare them with raft's own.
-func Values(r *Ready) any { return r.values }
-
 // message has the fields of raftpb.Message in any version. raft 3.5 has no Vote and no Responses.
 type message struct {
 	Type                           messageType

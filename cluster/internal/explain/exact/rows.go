@@ -2,7 +2,6 @@ package exact
 
 import (
 	"fmt"
-	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -85,9 +84,6 @@ type builder struct {
 func (r *Ready) Rows(fold Fold, open string) Rows {
 	return (&builder{Ready: r, fold: fold, open: open, page: pageItems}).build()
 }
-
-// AllRows returns the rows of a Ready without any fold.
-func AllRows(r *Ready) Rows { return (&builder{Ready: r, page: math.MaxInt32}).build() }
 
 // RowsWithin is Rows, but returns nil if they are more than maxRows. That takes less time than making them all.
 func (r *Ready) RowsWithin(fold Fold, open string, maxRows int) Rows {

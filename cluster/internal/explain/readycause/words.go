@@ -37,7 +37,7 @@ func sayCall(h *history.Kept, p *Part) say.Sayer {
 	}
 }
 
-// occasions has words for the methods of a RawNode that program.SmallNode does not call.
+// occasions has words for the methods of a RawNode that the small node does not call.
 var occasions = map[raftcalls.Method]say.Word{
 	raftcalls.NewRawNode:     say.Word("the node's start"),
 	raftcalls.Bootstrap:      say.Word("the node's start"),
@@ -50,7 +50,7 @@ var occasions = map[raftcalls.Method]say.Word{
 const requestColumns = 19
 
 // sayInTitle names a call in the title of a Ready, and in its row of the table. The title stands beside the code of
-// program.SmallNode, so it names only calls of that program, or the request of its client.
+// the small node, so it names only calls of that program, or the request of its client.
 func sayInTitle(h *history.Kept, p *Part) say.Sayer {
 	if p.Call.Method == raftcalls.NewRawNode && repeats(replayAfter(h, p), p) {
 		return say.Word("replay after start")

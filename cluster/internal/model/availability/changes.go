@@ -31,15 +31,6 @@ func appliesOwnRemovalNext(n *view.Node) bool {
 	})
 }
 
-// pendingRemoval returns the index of the change in a leader's log that is not applied and removes a member, 0 for none.
-func pendingRemoval(l *view.Node, id view.NodeID) uint64 {
-	index := nodefacts.NextChange(l, l.Log.Last())
-	if index == 0 || nodefacts.ConfigAfterEntry(l.Config, l.Log.Entry(index)).Has(id) {
-		return 0
-	}
-	return index
-}
-
 // appliesChanges reports whether a node calls ApplyConfChange for its committed changes.
 func appliesChanges(n *view.Node) bool {
 	return !n.Broken.Has(rule.DropConfChangeApply) && (!n.Loop.Own || n.Loop.Has(view.Publish))

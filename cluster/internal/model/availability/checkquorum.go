@@ -9,16 +9,6 @@ import (
 
 // This file predicts whether CheckQuorum lets a leader outlast a change of the voters.
 
-// answersTooSlowly reports whether CheckQuorum makes a leader step down after it has applied a configuration, because the
-// voters that it reaches answer too late. The answers must arrive before the second quorum check from now. If the
-// configuration adds voters, the deadline can be later: see checkPassedByNewMembers.
-func answersTooSlowly(v *view.View, l *view.Node, c *view.Config) bool {
-	reaches := func(id view.NodeID) bool { return !v.Exchange(l.ID, id).Lasting() }
-	deadline := max(nodefacts.QuorumCheckIn(v, l), checkPassedByNewMembers(v, l, c)) + nodefacts.TimingOf(v).Election
-	inTime := func(id view.NodeID) bool { return id == l.ID || nodefacts.NextAnswerIn(v, l, id, 0) < deadline }
-	return nodefacts.TimingOf(v).CheckQuorum && c.Majority(reaches) && !c.Majority(inTime)
-}
-
 // checkPassedByNewMembers returns when a leader first checks its quorum after it has added voters. It returns 0 if c adds
 // none, or if that check fails. raft sets RecentActive for a new member (initProgress in confchange), so this check counts
 // the member even if it has never answered.

@@ -132,9 +132,3 @@ func (q Quorum) isBetter(other Quorum) bool {
 	}
 	return q.reached() > other.reached()
 }
-
-// AnyReachesQuorum reports whether a voter or a leader reaches a quorum of the configuration that it has applied.
-func AnyReachesQuorum(v *view.View) bool {
-	id, q := BestQuorum(v)
-	return id != 0 && !q.Lost()
-}

@@ -16,7 +16,6 @@ import (
 type (
 	labelsKey  *view.Message
 	payloadKey *view.Message
-	detailsKey *view.Message
 	valuesKey  *view.Message
 )
 
@@ -28,11 +27,6 @@ func Labels(f *frame.Frame, m *view.Message) []string {
 // Payload returns what matters most in a message, from long to short: "✓ up to 5", "✓".
 func Payload(f *frame.Frame, m *view.Message) []string {
 	return memo.Get(cacheFor(f, m), payloadKey(m), func() []string { return slices.Clip(Of(f).Payload(m)) })
-}
-
-// Details returns what a list says after the name of a message, from long to short.
-func Details(f *frame.Frame, m *view.Message) []string {
-	return memo.Get(cacheFor(f, m), detailsKey(m), func() []string { return slices.Clip(Of(f).Details(m)) })
 }
 
 // Values is Details, but a refusal keeps its hint.
