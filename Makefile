@@ -149,7 +149,7 @@ web-test: web-build
 # Builds the page and the programs of its tests, and checks their source.
 web-build: web
 	lint=$$(go tool -n staticcheck) && export GOOS=js GOARCH=wasm GOWORK="$(CURDIR)/.cache/web/go.work" && \
-		$$lint -tests=false $(SCREENS) ./cluster/program ./$(WEB)/... && go vet ./$(WEB)/... && \
+		$$lint -tests=false $(SCREENS) ./cluster/userloop ./$(WEB)/... && go vet ./$(WEB)/... && \
 		go build -o .cache/scripts.wasm ./$(WEB)/test/scripts && \
 		for dir in $(SCREENS); do (cd $$dir && go vet $$(go list -f '{{join .GoFiles " "}}')) || exit 1; done # their tests do not compile for a browser
 	go build -o .cache/ ./cmd/raftviz

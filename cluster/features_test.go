@@ -49,7 +49,7 @@ var features = []feature{
 		cluster/recording.go cluster/restore.go cluster/*copies.go cluster/repairs.go cluster/etcd.go
 		ui/internal/screen/recording.go cmd/raftviz/open.go cmd/raftviz/repair.go`},
 	{"a user's program: `debug` and `loop`", false, `
-		cluster/debug/... cluster/internal/debuggee/... cluster/program cluster/program/internal/... ui/internal/code/usercode
+		cluster/debug/... cluster/internal/debuggee/... cluster/program cluster/userloop/internal/... ui/internal/code/usercode
 		ui/internal/code/loopedit cmd/raftviz/internal/loopcheck cluster/processes*.go cluster/node/follow*.go
 		cluster/node/code.go cluster/session/program.go cluster/session/rebuild.go ui/internal/screen/program.go
 		ui/internal/pane/linewalk ui/internal/pane/walkpane ui/internal/screen/walk*.go

@@ -13,7 +13,9 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/internal/input/userfile"
+	"raftviz/cluster/node"
 	"raftviz/cluster/say"
+	"raftviz/cluster/userloop"
 )
 
 // linesWith returns each example of each command with path in the place of each argument, also behind "first".
@@ -78,7 +80,8 @@ func TestAGuestsClustersHaveNoAccess(t *testing.T) {
 		if _, err := s.Do(line); err != nil {
 			t.Fatal(err)
 		}
-		if err := s.Lab().SetProgram("guest.go", 0); !errors.Is(err, userfile.ErrDenied) {
+		load := func(files userfile.Access) (node.Code, error) { return userloop.Options{}.Load(files, "guest.go") }
+		if err := s.Lab().SetCode("guest.go", 0, load); !errors.Is(err, userfile.ErrDenied) {
 			t.Errorf("after %s, reading a loop gives %v", line, err)
 		}
 	}

@@ -93,18 +93,14 @@ var pages = [AllPages]page{
 	{"report", "what went wrong in the cluster, and why", ReportPane, arrangeReport, nil},
 }
 
-// PagesOf returns the views of a session, in the order of their keys. A recording does not have InsidePage. If it has a
-// report, this is the last view instead.
-func PagesOf(recorded, report bool) []Page {
+// PagesOf returns the views of a session, in the order of their keys. A recording has its report instead of InsidePage.
+func PagesOf(recorded bool) []Page {
 	pages := make([]Page, Pages)
 	for p := range Pages {
 		pages[p] = p
 	}
-	switch {
-	case report:
+	if recorded {
 		pages[InsidePage] = ReportPage
-	case recorded:
-		pages = pages[:InsidePage]
 	}
 	return pages
 }
@@ -118,7 +114,7 @@ func (p Page) About() say.Word { return pages[p].about }
 func (p Page) Main() Pane { return pages[p].main }
 
 // PageNames returns the names of the views that every session has, in the order of their keys.
-func PageNames() []string { return say.Each(PagesOf(false, false), Page.String) }
+func PageNames() []string { return say.Each(PagesOf(false), Page.String) }
 
 // ViewNames returns the names by which a user can ask for a view: PageNames, and that of the ring.
 func ViewNames() []string { return append(PageNames(), ringlayout.ViewName) }

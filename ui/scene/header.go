@@ -388,7 +388,7 @@ func tabs(f *frame.Frame, c grid.Canvas, hasRing bool) int {
 	if c.W() < wideTabs {
 		gap, others = 1, f.T("panes")
 	}
-	for i, p := range frame.PagesOf(f.Recorded(), f.HasReport()) {
+	for i, p := range frame.PagesOf(f.Recorded()) {
 		name := paint.Label(f.T(p.String()))
 		if p == frame.ClusterPage && hasRing {
 			name.Text = f.T("ring")

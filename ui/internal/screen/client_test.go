@@ -31,7 +31,7 @@ func startHTTPFlow(t *testing.T) *httpFlow {
 		t.Fatal(err)
 	}
 	m := newModel(session.New(""), grid.Plain(), "cluster seed=1", "settle", "until leader != 0", "settle")
-	m.usePorts(ports)
+	m.usePorts(&httpPorts{ports})
 	m.maxWait = screentest.WaitLimit
 	fl := flowOf(t, m)
 	m.serve(fl.Send)
@@ -177,7 +177,7 @@ func TestWrongHTTPAddressesAreRefused(t *testing.T) {
 		"127.0.0.1:65536":     `http: "127.0.0.1:65536" is not an address; write HOST:PORT, like 127.0.0.1:12380`,
 		taken.Addr().String(): "http: n1 cannot listen at " + taken.Addr().String() + ": address already in use; stop the program that uses this port, or give another one",
 	} {
-		_, err := Options{Role: localUser{}, HTTP: address, UsualHTTP: "127.0.0.1:12380"}.model()
+		_, err := Options{Role: localUser{}, Features: allFeatures, HTTP: address, UsualHTTP: "127.0.0.1:12380"}.model()
 		if err == nil || err.Error() != want || exitStatus(err) != report.ExitWrong {
 			t.Errorf("for the address %s the error is %v, want %s", address, err, want)
 		}

@@ -27,7 +27,7 @@ type openProgram struct{ *screen }
 func openAtHome(t *testing.T, w, h int) *openProgram {
 	t.Helper()
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
-	o := Options{Home: true, Lessons: TestLessons, Appearance: Appearance{Language: frametest.Language}}
+	o := Options{Home: true, Lessons: TestLessons, Features: allFeatures, Appearance: Appearance{Language: frametest.Language}}
 	return &openProgram{&screen{screentest.Open(t, w, h, o.Probe)}}
 }
 
@@ -519,4 +519,13 @@ func TestEachItemOfTheHomeScreenHasItsDescriptionAtOnce(t *testing.T) {
 			t.Errorf("%q has no description", item.Does)
 		}
 	}
+}
+
+func TestAScreenRefusesWhatNeedsAMissingFeature(t *testing.T) {
+	if _, err := (Options{HTTP: "127.0.0.1:0"}).Open(); err == nil || !strings.Contains(err.Error(), "no REST API") {
+		t.Errorf("the error is %v", err)
+	}
+	s := screentest.Open[*Model](t, 80, 24, Options{}.Probe)
+	s.Enter("open n1.log")
+	s.Shows("cannot read the files")
 }

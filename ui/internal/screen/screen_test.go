@@ -7,12 +7,16 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"raftviz/cluster/api"
+	"raftviz/cluster/endpoint"
 	"raftviz/cluster/session"
+	"raftviz/cluster/view"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/screen/cmdrunner"
 	"raftviz/ui/internal/screen/screentest"
 	"raftviz/ui/scene"
+	reportview "raftviz/ui/views/report"
 )
 
 // screen drives one model, and opens no screen above it. It has its own cluster.
@@ -69,4 +73,12 @@ func exitStatus(err error) int {
 		return exit.Code
 	}
 	return 1
+}
+
+// allFeatures are those of the command line.
+var allFeatures = Features{
+	OpenFiles: reportview.Open,
+	Listen: func(host string, port func(view.NodeID) int, ids ...view.NodeID) (endpoint.Ports, error) {
+		return api.Listen(host, port, ids...)
+	},
 }

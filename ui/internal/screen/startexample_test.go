@@ -32,7 +32,7 @@ func (e *countedExample) openHome(t *testing.T, role Role) *screentest.Driver[*M
 			return nil, errors.New("the planted failure")
 		},
 	}
-	return screentest.Open[*Model](t, 80, 24, Options{Home: true, Lessons: TestLessons, Role: role, Raftexample: example}.Probe)
+	return screentest.Open[*Model](t, 80, 24, Options{Home: true, Lessons: TestLessons, Features: allFeatures, Role: role, Raftexample: example}.Probe)
 }
 
 func (e *countedExample) wantCalls(t *testing.T, lookups, builds int32) {

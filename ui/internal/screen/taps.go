@@ -97,7 +97,7 @@ func keyItems(m *Model, rows []*binding) (items []Item) {
 
 func viewMenu(m *Model) Item {
 	var items []Item
-	for _, p := range frame.PagesOf(m.recorded(), whyNoReport(m) == "") {
+	for _, p := range frame.PagesOf(m.recorded()) {
 		about := strings.ReplaceAll(m.Say(p.About()), "%v", m.Node(m.selected))
 		items = append(items, Item{Does: m.T(p.String()), About: about, Act: func(m *Model) { m.showNamedView(p.String()) }})
 		if p == frame.ClusterPage {

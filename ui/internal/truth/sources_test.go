@@ -16,7 +16,7 @@ import (
 var exempt = map[string][]string{
 	"real etcd is the judge: see docs/open-reference.md": {"cluster/evidence/...", "cluster/internal/etcd/repair", "ui/views/report"},
 	"generated loops and programs are the judge": {
-		"cluster/debug/...", "cluster/program/...", "cluster/internal/debuggee", "cluster/internal/debuggee/agreement", "cluster/internal/debuggee/linetext", "cluster/explore/internal/programsearch",
+		"cluster/debug/...", "cluster/program/...", "cluster/userloop/...", "cluster/internal/debuggee", "cluster/internal/debuggee/agreement", "cluster/internal/debuggee/linetext", "cluster/explore/internal/programsearch",
 		"cluster/internal/explain/harmstory", "ui/internal/code/differences", "ui/internal/pane/walkpane",
 	},
 	"the texts report the verdict of a check or a search, which has its own tests": {

@@ -7,8 +7,6 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster"
-	"raftviz/cluster/evidence"
-	"raftviz/cluster/evidence/diagnose"
 	"raftviz/cluster/view"
 	"raftviz/kv"
 	"raftviz/ui/frame"
@@ -41,7 +39,7 @@ func drawRecording(nodes []*view.Node) string {
 	r.Add(view.Step{Kind: view.KindStart}, nodes...)
 	f := &frame.Frame{
 		Step: r.Step, Selected: 11, Page: frame.LogsPage, Summary: &summary.Summary{},
-		Report: frame.NewReport(&diagnose.Report{Evidence: &evidence.Evidence{}}, r.Step, 0),
+		Report: &frame.Report{Unknown: view.FactReady},
 	}
 	f.Language = f.Language.Naming(r.View())
 	g := grid.New(100, 20)
