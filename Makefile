@@ -20,8 +20,8 @@ timed-%:
 SINCE ?= HEAD
 CHANGED = $(shell git diff --name-only $(SINCE); git ls-files --others --exclude-standard)
 CHANGED_PACKAGES = $(filter $(patsubst %/,raftviz/%,$(dir $(filter %.go,$(CHANGED)))),$(shell go list ./...))
-OF_LAB = raftviz/cluster raftviz/cluster/internal/lab/commandtests
-OF_SCREEN = $(if $(filter-out %.md,$(filter ui/%,$(CHANGED))),raftviz/ui/internal/screen raftviz/ui/internal/truth)
+OF_LAB = raftviz/cluster raftviz/cluster/internal/commandtests
+OF_SCREEN = $(if $(filter-out %.md,$(filter ui/%,$(CHANGED))),raftviz/ui/screen raftviz/ui/internal/truth)
 quick: fmt complexity vet
 	GOGC=400 go test -vet=off $(sort $(OF_LAB) $(OF_SCREEN) $(CHANGED_PACKAGES))
 
@@ -70,7 +70,7 @@ truth:
 # Checks that what was released keeps working.
 RELEASED = ./cmd/raftviz/testdata/released
 compat: old-recordings marks steps
-	RAFTVIZ_TEST_EFFORT=3 go test -count 1 ./cmd/raftviz ./classroom ./cluster/session $(SCREENS) -run TestReleased
+	RAFTVIZ_TEST_EFFORT=3 go test -count 1 ./cmd/raftviz ./internal/class/sshserver ./cluster/session $(SCREENS) -run TestReleased
 
 # Compares the marks of RELEASE with those of the work tree. MARKS="-seed 2 -keep DIR" generates other inputs, and keeps them.
 .PHONY: marks
@@ -85,8 +85,8 @@ steps:
 
 # Opens the .raftrec files of each release. With marks and steps, this is the part of compat that test and test-long lack.
 old-recordings:
-	go test -c -o .cache/recorder.test ./cluster/evidence/recorder
-	cd cluster/evidence/recorder && for files in $(abspath $(wildcard $(RELEASED)/*/recording)); do \
+	go test -c -o .cache/recorder.test ./internal/open/raftrec
+	cd internal/open/raftrec && for files in $(abspath $(wildcard $(RELEASED)/*/recording)); do \
 		$(CURDIR)/.cache/recorder.test -recordings $$files || exit 1; \
 	done
 
@@ -94,8 +94,8 @@ old-recordings:
 # are skipped if raftexample cannot be downloaded, but those of the small node are not. Go does not see changes outside
 # of a module, so it must not cache the results.
 interop:
-	@go list -C cluster/live/upstream go.etcd.io/etcd/v3/contrib/raftexample >/dev/null || echo "skipped: raftexample cannot be downloaded"
-	cd cluster/live/upstream && go vet ./... && go test -count 1 -parallel 3 ./...
+	@go list -C internal/live/upstream go.etcd.io/etcd/v3/contrib/raftexample >/dev/null || echo "skipped: raftexample cannot be downloaded"
+	cd internal/live/upstream && go vet ./... && go test -count 1 -parallel 3 ./...
 
 # Writes the module files of `raftviz loop new --program` again, with the versions of go.mod.
 .PHONY: program-module
@@ -115,11 +115,11 @@ recorder:
 	done
 	files=$$(mktemp -d) && trap 'rm -rf $$files' EXIT && for raft in etcd raft; do \
 		go test -C $(RECORDER)/$$raft -count 1 . -keep $$files && \
-		go test ./cluster/evidence/recorder -recordings $$files || exit 1; \
+		go test ./internal/open/raftrec -recordings $$files || exit 1; \
 		rm $$files/*; \
 	done
 	go test -C $(RECORDER)/raft37 -count 1 .
-	go test -count 1 ./cluster/evidence/recorder -run TestExample -parallel 12 -example
+	go test -count 1 ./internal/open/raftrec -run TestExample -parallel 12 -example
 
 copy-recorder:
 	bash $(RECORDER)/generate
@@ -130,7 +130,7 @@ bench-recorder:
 
 # Compares the speed of raftviz with raftexample, and with the builds in AGAINST. docs/performance.md has the results.
 bench-upstream:
-	cd cluster/live/upstream && go run ./bench $(abspath $(AGAINST))
+	cd internal/live/upstream && go run ./bench $(abspath $(AGAINST))
 
 # Tests the Windows build under Wine. This is skipped if Wine cannot be installed.
 windows:
@@ -162,7 +162,7 @@ bench-web: web
 
 # These tests take too long for CI: soak causes faults for ten minutes, and kill kills processes 200 times.
 soak:
-	RAFTVIZ_TEST_EFFORT=300 go test ./cluster/live -run TestSoak -v -timeout 20m
+	RAFTVIZ_TEST_EFFORT=300 go test ./internal/live -run TestSoak -v -timeout 20m
 kill:
 	RAFTVIZ_TEST_EFFORT=50 go test ./cmd/raftviz -run TestKilledProcesses -v -timeout 60m
 
@@ -175,26 +175,26 @@ bench:
 	GOMAXPROCS=1 go test ./cluster $(BENCH) Start -benchtime 50x
 	GOMAXPROCS=1 go test ./cluster/session $(BENCH) 'Goto|Fork|Causes|Can'
 	go test ./cluster/session $(BENCH) WhatBreaks -benchtime 1x
-	go test ./cluster/session ./cluster/why $(BENCH) 'Proof|Why|Seeds' -benchtime 3x
+	go test ./cluster/session ./cluster/explain/why $(BENCH) 'Proof|Why|Seeds' -benchtime 3x
 	GOMAXPROCS=1 go test ./cluster/explore $(BENCH) Explore -benchtime 10x
-	GOMAXPROCS=1 go test ./ui/internal/screen $(BENCH) '^BenchmarkView$$' -benchtime 500x -count 5
-	GOMAXPROCS=1 go test ./ui/internal/screen $(BENCH) '^Benchmark(Tick|Table|BusyReady)$$' -benchtime 500x -count 5
-	go test ./ui/internal/screen $(BENCH) BackInTheDiskView -benchtime 20x
-	go test ./ui/internal/screen $(BENCH) LargeValues -benchtime 5x -timeout 30m
-	go test ./ui/internal/screen $(BENCH) FirstFrame -benchtime 20x
-	go test ./ui/internal/screen $(BENCH) KeyToFrame/pty -benchtime 200x
-	go test ./cluster/debug $(BENCH) . -benchtime 1x -timeout 1h
+	GOMAXPROCS=1 go test ./ui/screen $(BENCH) '^BenchmarkView$$' -benchtime 500x -count 5
+	GOMAXPROCS=1 go test ./ui/screen $(BENCH) '^Benchmark(Tick|Table|BusyReady)$$' -benchtime 500x -count 5
+	go test ./ui/screen $(BENCH) BackInTheDiskView -benchtime 20x
+	go test ./ui/screen $(BENCH) LargeValues -benchtime 5x -timeout 30m
+	go test ./ui/screen $(BENCH) FirstFrame -benchtime 20x
+	go test ./ui/screen $(BENCH) KeyToFrame/pty -benchtime 200x
+	go test ./internal/debug $(BENCH) . -benchtime 1x -timeout 1h
 	go test ./walkthrough $(BENCH) 'Check/^(members|all)$$' -benchtime 2x
-	go test ./cmd/raftviz/internal/loopcheck $(BENCH) Verdict -benchtime 1x
+	go test ./internal/loopcheck $(BENCH) Verdict -benchtime 1x
 	go test ./cmd/raftviz $(BENCH) Grade -benchtime 1x
-	go test ./classroom $(BENCH) Followers -benchtime 40x
-	go test ./classroom $(BENCH) Presenter -benchtime 400x -count 3
-	go test ./cluster/evidence/logs $(BENCH) Read -benchtime 2x
-	go test ./cluster/evidence/diagnose $(BENCH) Elections -benchtime 2x
-	go test ./cluster/evidence/datadir $(BENCH) MillionEntries/values=false -benchtime 1x
-	go test ./cluster/evidence/datadir $(BENCH) LargeDatabases -benchtime 1x
+	go test ./internal/class/sshserver $(BENCH) Followers -benchtime 40x
+	go test ./internal/class/sshserver $(BENCH) Presenter -benchtime 400x -count 3
+	go test ./internal/open/logs $(BENCH) Read -benchtime 2x
+	go test ./internal/open/diagnose $(BENCH) Elections -benchtime 2x
+	go test ./internal/open/datadir $(BENCH) MillionEntries/values=false -benchtime 1x
+	go test ./internal/open/datadir $(BENCH) LargeDatabases -benchtime 1x
 	go test -C $(RECORDER)/raft $(BENCH) Recording/memory -benchtime 100x -count 5
-	go test ./cluster/live $(BENCH) 'Put$$' -benchtime 30000x
+	go test ./internal/live $(BENCH) 'Put$$' -benchtime 30000x
 	go test ./cmd/raftviz $(BENCH) LiveMemory -benchtime 1x -timeout 1h
 	@for round in $$(seq 5); do \
 		TIMEFORMAT='BenchmarkTests 1 %0R s %0U user-s %0S system-s' bash -c 'time go test -count 1 ./...' 2>&1 || exit 1; \
@@ -214,27 +214,27 @@ untranslated:
 # Writes the golden files and the generated pages again. Read the diff afterwards.
 update:
 	go test ./cluster -run TestMaps -update
-	go test ./cluster/command ./cluster/record ./cluster/report ./ui/config ./ui/internal/code/raftexample ./ui/internal/code/differences -run 'TestDocs|TestOutputMatchesItsGoldenFile' -update
-	go test ./cluster/why ./cluster/trace ./cluster/command/show $(addprefix ./cluster/internal/explain/,readycause whycause forecast stack) ./ui/internal/screen/subject -rewrite
+	go test ./cluster/command ./cluster/record ./cluster/transcript ./ui/config ./ui/internal/code/raftexample ./ui/internal/code/differences -run 'TestDocs|TestOutputMatchesItsGoldenFile' -update
+	go test ./cluster/explain/why ./cluster/explain/trace ./cluster/command/show $(addprefix ./cluster/explain/,readycause whycause forecast stack) ./ui/internal/caption/subject -rewrite
 	go test $$(grep -rlE --include='*_test.go' 'exp/golden|frametest' ui | xargs -n 1 dirname | sort -u | sed 's|^|./|') -update
 	$(MAKE) pictures
 
 # Draws the pictures in docs/pictures.
 pictures:
 	RAFTVIZ_TEST_EFFORT=3 go test ./cmd/raftviz -run 'Picture.*Fresh' -update
-	RAFTVIZ_TEST_EFFORT=3 go test ./ui/internal/screen -run 'Picture.*Fresh' -update
+	RAFTVIZ_TEST_EFFORT=3 go test ./ui/screen -run 'Picture.*Fresh' -update
 
 # Builds real etcd 3.4 to 3.7. CI does not need it.
 ETCD ?= .cache/etcd
 etcd:
-	bash cluster/evidence/incidents/build-etcd $(ETCD)
+	bash internal/open/tools/incidents/build-etcd $(ETCD)
 
 # Records the seeds from the first to the last of SEEDS, unless they are in RECORDINGS, and scores `raftviz open` on
 # them. SCORE=-list lists the wrong statements. docs/open.md has the results.
 SEEDS ?= 13001 13110
 RECORDINGS ?= .cache/recordings
 accuracy: etcd
-	go build -o .cache/ ./cmd/raftviz ./cluster/evidence/incidents
+	go build -o .cache/ ./cmd/raftviz ./internal/open/tools/incidents
 	seq $(SEEDS) | xargs -n 1 -P 6 .cache/incidents record $(ETCD) $(RECORDINGS)
 	@.cache/incidents $(SCORE) score .cache/raftviz $$(seq -f '$(RECORDINGS)/%.0f' $(SEEDS))
 
@@ -242,15 +242,15 @@ accuracy: etcd
 .PHONY: accuracy-raftexample
 EXAMPLE_SEEDS ?= 161 220
 accuracy-raftexample:
-	go build -o .cache/ ./cmd/raftviz ./cluster/evidence/incidents
-	go build -C cluster/live/upstream -o $(CURDIR)/.cache/ go.etcd.io/etcd/v3/contrib/raftexample
+	go build -o .cache/ ./cmd/raftviz ./internal/open/tools/incidents
+	go build -C internal/live/upstream -o $(CURDIR)/.cache/ go.etcd.io/etcd/v3/contrib/raftexample
 	seq $(EXAMPLE_SEEDS) | xargs -n 1 -P 10 .cache/incidents example .cache/raftexample $(RECORDINGS)/raftexample
 	@.cache/incidents $(SCORE) score .cache/raftviz $$(seq -f '$(RECORDINGS)/raftexample/%.0f' $(EXAMPLE_SEEDS))
 
 # Runs the printed plans of seeded repairs on real etcd, and compares the results with the lab. docs/open.md has them.
 REPAIRS ?= 6001 6076
 repairs: etcd repairs-combined repairs-forked
-	go build -o .cache/ ./cluster/evidence/incidents/repairs
+	go build -o .cache/ ./internal/open/tools/repairs
 	seq $(REPAIRS) | xargs -n 1 -P 10 .cache/repairs record $(ETCD) .cache/repaired
 	printf '%s\n' 3.4 3.5 3.6 3.7 | xargs -n 1 -P 4 .cache/repairs revive $(ETCD) .cache/revived
 	@.cache/repairs score $$(seq -f '.cache/repaired/%.0f' $(REPAIRS))
@@ -259,7 +259,7 @@ repairs: etcd repairs-combined repairs-forked
 .PHONY: repairs-combined
 COMBINED ?= 1001 1081
 repairs-combined: etcd
-	go build -o .cache/ ./cluster/evidence/incidents/repairs
+	go build -o .cache/ ./internal/open/tools/repairs
 	for version in 3.4 3.6; do seq $(COMBINED) | xargs -n 1 -P 12 .cache/repairs combine $(ETCD) .cache/combined $$version || exit 1; done
 	@.cache/repairs tally $$(for version in 3.4 3.6; do seq -f ".cache/combined/$$version-%.0f" $(COMBINED); done)
 
@@ -267,7 +267,7 @@ repairs-combined: etcd
 .PHONY: repairs-forked
 FORKED ?= 101 115
 repairs-forked: etcd
-	go build -o .cache/ ./cluster/evidence/incidents/repairs
+	go build -o .cache/ ./internal/open/tools/repairs
 	for version in 3.4 3.6; do seq $(FORKED) | xargs -n 1 -P 3 .cache/repairs fork $(ETCD) .cache/forked $$version || exit 1; done
 	@.cache/repairs tally $$(for version in 3.4 3.6; do seq -f ".cache/forked/$$version-%.0f" $(FORKED); done)
 

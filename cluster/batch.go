@@ -6,7 +6,7 @@ import (
 	"slices"
 	"sync"
 
-	"raftviz/cluster/internal/lab/pending"
+	"raftviz/cluster/internal/pending"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -1,8 +1,8 @@
 package cluster
 
 import (
-	"raftviz/cluster/internal/explain/readycause"
-	"raftviz/cluster/internal/explain/stack"
+	"raftviz/cluster/explain/readycause"
+	"raftviz/cluster/explain/stack"
 )
 
 type (

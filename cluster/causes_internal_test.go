@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftviz/cluster/internal/explain/readycause"
+	"raftviz/cluster/explain/readycause"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/kv"

@@ -3,9 +3,9 @@ package cluster
 import (
 	"slices"
 
-	"raftviz/cluster/internal/debuggee/agreement"
-	"raftviz/cluster/internal/input/pin"
-	"raftviz/cluster/internal/lab/steplog"
+	"raftviz/cluster/internal/agreement"
+	"raftviz/cluster/internal/pin"
+	"raftviz/cluster/internal/steplog"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

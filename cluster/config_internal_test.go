@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"raftviz/cluster/internal/lab/setting"
+	"raftviz/cluster/internal/setting"
 )
 
 // With the test of package raw, this shows that each field of raft.Config has a setting.

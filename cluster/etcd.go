@@ -7,8 +7,8 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/disk"
-	"raftviz/cluster/internal/etcd/repair"
 	"raftviz/cluster/node"
+	"raftviz/cluster/repair"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

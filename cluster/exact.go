@@ -1,6 +1,6 @@
 package cluster
 
-import "raftviz/cluster/internal/explain/exact"
+import "raftviz/cluster/explain/exact"
 
 type (
 	// ExactReadies gives each Ready as raft has returned it. The zero value knows only what a step has.

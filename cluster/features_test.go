@@ -28,65 +28,65 @@ type feature struct {
 var features = []feature{
 	{"the node and the lab", true, `
 		cluster/node/... cluster/view cluster cluster/program/smallnode kv cluster/disk cluster/network cluster/safety
-		cluster/rule cluster/history cluster/random cluster/say cluster/internal/lab/... cluster/internal/model
-		cluster/internal/model/membership cluster/internal/model/nodefacts cluster/internal/model/entryfate
-		cluster/internal/model/givenlogs cluster/internal/etcd cluster/internal/etcd/protoconflict`},
+		cluster/rule cluster/history cluster/internal/random cluster/say cluster/internal/lab/... cluster/internal/model
+		cluster/internal/nodefacts cluster/internal/nodefacts cluster/internal/entryfate
+		cluster/internal/givenlogs cluster/internal/etcd cluster/internal/protoconflict`},
 	{"commands and sessions", true, `
-		cluster/command/... cluster/session cluster/script cluster/condition cluster/report cluster/record cluster/moment
-		cluster/internal/input/... cluster/internal/explain cluster/internal/explain/notation
-		cluster/internal/explain/exact cluster/internal/explain/readylist cluster/internal/explain/flood cmd/raftviz cmd/raftviz/internal/noquery`},
-	{"keys and menus", true, `ui ui/internal/screen/... ui/config ui/filter ui/glossary ui/lang`},
+		cluster/command/... cluster/session cluster/script cluster/condition cluster/transcript cluster/record cluster/explain/moment
+		cluster/internal/input/... cluster/internal/explain cluster/explain/notation
+		cluster/explain/exact cluster/explain/readylist cluster/explain/flood cmd/raftviz cmd/raftviz/internal/noquery`},
+	{"keys and menus", true, `ui ui/screen/... ui/config ui/internal/filter ui/internal/glossary ui/lang`},
 	{"drawing", true, `
-		ui/frame ui/scene ui/grid ui/paint ui/internal/pane/... ui/views/cluster ui/views/messages ui/views/ready ui/views/logs
-		ui/views/progress ui/views/spacetime ui/views/disk ui/views/store ui/views/events ui/views/timeline ui/inspect ui/story
-		ui/summary ui/majority ui/internal/code ui/internal/code/nodecode ui/internal/code/differences`},
+		ui/frame ui/internal/scene ui/grid ui/paint ui/internal/pane/... ui/internal/views/noderow ui/internal/views/messages ui/internal/views/ready ui/internal/views/logs
+		ui/internal/views/progress ui/internal/views/spacetime ui/internal/views/disk ui/internal/views/store ui/internal/views/events ui/internal/views/timeline ui/internal/inspect ui/internal/caption/story
+		ui/internal/summary ui/internal/pane/majority ui/internal/code ui/internal/code/nodecode ui/internal/code/differences`},
 	{"lessons", true, `
-		walkthrough/... ui/views/lesson ui/internal/teach ui/internal/teach/lessons ui/internal/teach/lessonstate
-		ui/internal/teach/slide ui/internal/teach/speakernotes cmd/raftviz/internal/draft cmd/raftviz/walk.go`},
+		walkthrough/... ui/lessons/lessonview ui/internal/teach ui/lessons ui/lessons/lessonstate
+		ui/frame ui/internal/speakernotes internal/draft cmd/raftviz/walk.go`},
 
 	{"`open`, repairs and recorders", false, `
-		cluster/evidence/... cluster/recorder/... cluster/internal/etcd/repair cluster/walltime ui/views/report
+		internal/open/evidence/... cluster/recorder/... cluster/repair cluster/walltime internal/open/reportview
 		cluster/recording.go cluster/restore.go cluster/*copies.go cluster/repairs.go cluster/etcd.go
-		ui/internal/screen/recording.go cmd/raftviz/open.go cmd/raftviz/repair.go`},
+		ui/screen/recording.go cmd/raftviz/open.go cmd/raftviz/repair.go`},
 	{"a user's program: `debug` and `loop`", false, `
-		cluster/debug/... cluster/internal/debuggee/... cluster/program cluster/userloop/internal/... ui/internal/code/usercode
-		ui/internal/code/loopedit cmd/raftviz/internal/loopcheck cluster/processes*.go cluster/node/follow*.go
-		cluster/node/code.go cluster/session/program.go cluster/session/rebuild.go ui/internal/screen/program.go
-		ui/internal/pane/linewalk ui/internal/pane/walkpane ui/internal/screen/walk*.go
-		ui/internal/screen/raftexample.go ui/internal/screen/loopedit.go cmd/raftviz/debug.go cmd/raftviz/loop.go cmd/raftviz/smallnode.go`},
+		internal/debug/... cluster/debuggee/... cluster/program cluster/userloop/internal/... ui/internal/code/usercode
+		ui/internal/code/loopedit internal/loopcheck cluster/processes*.go cluster/node/follow*.go
+		cluster/node/code.go cluster/session/program.go cluster/session/rebuild.go ui/screen/program.go
+		ui/internal/pane/linewalk ui/internal/views/walkpane ui/screen/walk*.go
+		ui/screen/raftexample.go ui/screen/loopedit.go cmd/raftviz/debug.go cmd/raftviz/loop.go cmd/raftviz/smallnode.go`},
 	{"`why` and `trace`", false, `
-		cluster/why cluster/trace cluster/internal/explain/whyanswer cluster/internal/explain/whycause
-		cluster/internal/explain/readycause cluster/internal/explain/forecast cluster/internal/explain/stack
-		cluster/session/forecast.go cluster/session/stack.go ui/internal/screen/stack.go`},
+		cluster/explain/why cluster/explain/trace cluster/explain/whycause cluster/explain/whycause
+		cluster/explain/readycause cluster/explain/forecast cluster/explain/stack
+		cluster/session/forecast.go cluster/session/stack.go ui/screen/stack.go`},
 	{"`explore`, `can` and what-if", false, `
-		cluster/explore/... cluster/internal/model/proof cluster/internal/explain/harmstory cluster/internal/explain/seeds
-		cluster/internal/explain/totals cluster/session/explore*.go cluster/session/can.go cluster/session/rerun.go
-		cluster/session/seeds.go ui/internal/screen/explored.go ui/internal/screen/way.go ui/internal/screen/what*.go
+		cluster/explore/... cluster/internal/proof cluster/explain/harmstory cluster/explain/seeds
+		cluster/explain/seeds cluster/session/explore*.go cluster/session/can.go cluster/session/rerun.go
+		cluster/session/seeds.go ui/screen/explored.go ui/screen/way.go ui/screen/what*.go
 		cmd/raftviz/explore*.go`},
 	{"grading", false, `
-		cluster/grade/... cmd/raftviz/internal/gradebook cmd/raftviz/internal/office cmd/raftviz/grade.go cmd/raftviz/exam.go
+		cluster/grade/... internal/gradebook internal/gradebook/office cmd/raftviz/grade.go cmd/raftviz/exam.go
 		cmd/raftviz/homework.go cmd/raftviz/due.go cmd/raftviz/marksheet.go cmd/raftviz/students.go cmd/raftviz/zip.go`},
 	{"a class over SSH", false, `
-		classroom/... ui/internal/teach/class ui/internal/teach/classfile ui/internal/teach/handin ui/internal/teach/heapguard
-		cluster/session/guest.go cluster/session/shelf*.go ui/internal/screen/mirror.go ui/internal/screen/shelved.go
+		classroom/... internal/class internal/class/classfile internal/class/handin ui/screen/heapguard
+		cluster/session/guest.go cluster/session/shelf*.go ui/screen/mirror.go ui/screen/shelved.go
 		cmd/raftviz/serve*.go`},
 	{"live clusters and REST", false, `
-		cluster/live cluster/api cluster/watch cluster/steps cluster/live.go cluster/wire.go cluster/batch.go cluster/backlog.go
+		internal/live internal/live/api internal/live/watch internal/live/stepstream internal/live.go cluster/wire.go cluster/batch.go cluster/backlog.go
 		cluster/ask.go cluster/rest.go cluster/remotefeed.go cluster/matcher.go cluster/unobserved.go
-		ui/internal/screen/live.go ui/internal/screen/client*.go ui/internal/screen/curl.go cmd/raftviz/live.go`},
-	{"the view of raftexample", false, `ui/views/inside ui/internal/code/raftexample ui/internal/code/examplestate`},
+		ui/screen/live.go ui/screen/client*.go ui/screen/curl.go cmd/raftviz/live.go`},
+	{"the view of raftexample", false, `ui/internal/views/inside ui/internal/code/raftexample ui/internal/code/examplestate`},
 	{"the page and pictures", false, `
-		cmd/raftviz/internal/web/... ui/internal/pictures ui/internal/screen/link ui/internal/screen/page_*.go
-		ui/internal/screen/places.go ui/internal/screen/link.go ui/internal/screen/share.go ui/internal/screen/headless.go
+		cmd/raftviz/internal/web/... ui/pictures ui/internal/link ui/screen/page_*.go
+		ui/screen/places.go ui/internal/link.go ui/screen/share.go ui/screen/headless.go
 		cmd/raftviz/picture.go`},
 	{"judges and test kits", false, `
-		ui/internal/truth/... ui/frametest ui/internal/screen/screentest cluster/labtest cluster/internal/lab/commandtests
-		cluster/internal/explain/casetest cluster/internal/etcd/raftbugs cluster/live/upstream/...
-		cluster/evidence/incidents/... cluster/evidence/internal/accuracy cluster/evidence/internal/etcdtest
-		cluster/evidence/internal/logforms cmd/raftviz/internal/exposed cmd/raftviz/internal/markdiff
-		cmd/raftviz/internal/stepdiff`},
+		ui/internal/truth/... ui/frametest ui/screen/screentest cluster/labtest cluster/internal/commandtests
+		cluster/internal/casetest cluster/node/internal/raftbugs internal/live/upstream/...
+		internal/open/tools/incidents/... internal/open/tools/accuracy internal/open/tools/etcdtest
+		internal/open/tools/logforms cmd/raftviz/internal/exposed internal/tools/markdiff
+		internal/tools/stepdiff`},
 	{"what is kept for old releases", false, `
-		cluster/internal/model/availability cluster/lang ui/chronicle ui/layout ui/theme */deprecated.go */*/deprecated.go
+		cluster/explain/availability cluster/lang ui/chronicle ui/layout ui/theme */deprecated.go */*/deprecated.go
 		cluster/node/source.go`},
 }
 

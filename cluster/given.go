@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"raftviz/cluster/disk"
-	"raftviz/cluster/internal/model/givenlogs"
+	"raftviz/cluster/internal/givenlogs"
 	"raftviz/cluster/node"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"

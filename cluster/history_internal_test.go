@@ -10,7 +10,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 	"pgregory.net/rapid"
 
-	"raftviz/cluster/internal/input/pin"
+	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/view"
 )
 

@@ -1,7 +1,7 @@
 package cluster
 
 import (
-	"raftviz/cluster/internal/input/pin"
+	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/node"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"

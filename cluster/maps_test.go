@@ -89,7 +89,7 @@ func renderLink(top, dir string) string {
 var listedFile = regexp.MustCompile(`[\w*]+\.go\b`)
 
 func TestMapsInTheCommentsOfTheLargePackagesHaveEachFileOnce(t *testing.T) {
-	for _, dir := range []string{"../cluster", "../ui/internal/screen"} {
+	for _, dir := range []string{".", "../ui/screen"} {
 		comment, err := os.ReadFile(dir + "/doc.go")
 		do(t, err)
 		_, section, _ := strings.Cut(string(comment), "// # The files\n")

@@ -8,8 +8,8 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/lab/pending"
-	"raftviz/cluster/internal/lab/steplog"
+	"raftviz/cluster/internal/pending"
+	"raftviz/cluster/internal/steplog"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 )

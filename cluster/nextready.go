@@ -1,7 +1,7 @@
 package cluster
 
 import (
-	"raftviz/cluster/internal/model/nodefacts"
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

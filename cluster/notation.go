@@ -1,6 +1,6 @@
 package cluster
 
-import "raftviz/cluster/internal/explain/notation"
+import "raftviz/cluster/explain/notation"
 
 type (
 	// Notation writes entries, messages, snapshots and quorums for the panes of the screen.

@@ -1,9 +1,9 @@
 package cluster
 
 import (
-	"raftviz/cluster/internal/debuggee"
-	"raftviz/cluster/internal/debuggee/wire"
-	"raftviz/cluster/internal/lab/steplog"
+	"raftviz/cluster/debuggee"
+	"raftviz/cluster/debuggee/wire"
+	"raftviz/cluster/internal/steplog"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -3,10 +3,10 @@ package cluster
 import (
 	"slices"
 
-	"raftviz/cluster/internal/debuggee"
-	"raftviz/cluster/internal/debuggee/agreement"
-	"raftviz/cluster/internal/debuggee/wire"
-	"raftviz/cluster/internal/model/nodefacts"
+	"raftviz/cluster/debuggee"
+	"raftviz/cluster/debuggee/wire"
+	"raftviz/cluster/internal/agreement"
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

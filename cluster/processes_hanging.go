@@ -4,7 +4,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"raftviz/cluster/internal/debuggee/linelog"
+	"raftviz/cluster/debuggee/linelog"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -1,8 +1,8 @@
 package cluster
 
 import (
-	"raftviz/cluster/internal/debuggee"
-	"raftviz/cluster/internal/debuggee/linelog"
+	"raftviz/cluster/debuggee"
+	"raftviz/cluster/debuggee/linelog"
 	"raftviz/cluster/view"
 )
 

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strconv"
 
-	"raftviz/cluster/internal/debuggee/agreement"
-	"raftviz/cluster/internal/debuggee/wire"
+	"raftviz/cluster/debuggee/wire"
+	"raftviz/cluster/internal/agreement"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -3,8 +3,8 @@ package cluster
 import (
 	"slices"
 
-	"raftviz/cluster/internal/debuggee/wire"
-	"raftviz/cluster/internal/input/pin"
+	"raftviz/cluster/debuggee/wire"
+	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

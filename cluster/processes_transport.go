@@ -3,8 +3,8 @@ package cluster
 import (
 	"slices"
 
-	"raftviz/cluster/internal/debuggee"
-	"raftviz/cluster/internal/model/nodefacts"
+	"raftviz/cluster/debuggee"
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -11,13 +11,13 @@ import (
 
 // withoutRaceTests has the packages that start goroutines, and are not in the race list. Each has its reason.
 var withoutRaceTests = map[string]string{
-	"cluster/evidence/incidents":         "a tool that needs real etcd",
-	"cluster/evidence/incidents/repairs": "a tool that needs real etcd",
-	"cluster/evidence/internal/etcdtest": "a helper of tests",
-	"cluster/live/upstream":              "a helper of tests, which downloads raftexample",
-	"cluster/live/upstream/bench":        "a benchmark, which downloads raftexample",
-	"cluster/recorder/raft37/example":    "an example without tests",
-	"ui/internal/screen/screentest":      "a helper of tests",
+	"internal/open/tools/incidents":   "a tool that needs real etcd",
+	"internal/open/tools/repairs":     "a tool that needs real etcd",
+	"internal/open/tools/etcdtest":    "a helper of tests",
+	"internal/live/upstream":          "a helper of tests, which downloads raftexample",
+	"internal/live/upstream/bench":    "a benchmark, which downloads raftexample",
+	"cluster/recorder/raft37/example": "an example without tests",
+	"ui/screen/screentest":            "a helper of tests",
 }
 
 // startOfGoroutine matches a go statement, and a call of a method such as WaitGroup.Go.

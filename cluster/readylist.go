@@ -1,6 +1,6 @@
 package cluster
 
-import "raftviz/cluster/internal/explain/readylist"
+import "raftviz/cluster/explain/readylist"
 
 type (
 	// ReadyList has the rows of the table of Readies. The zero value is empty.

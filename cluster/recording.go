@@ -3,7 +3,7 @@ package cluster
 import (
 	"slices"
 
-	"raftviz/cluster/internal/lab/steplog"
+	"raftviz/cluster/internal/steplog"
 	"raftviz/cluster/network"
 	"raftviz/cluster/safety"
 	"raftviz/cluster/view"

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"raftviz/cluster/disk"
-	"raftviz/cluster/internal/lab/raftcalls"
-	"raftviz/cluster/internal/lab/steplog"
+	"raftviz/cluster/internal/raftcalls"
+	"raftviz/cluster/internal/steplog"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/kv"

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"raftviz/cluster"
-	"raftviz/cluster/internal/input/pin"
+	"raftviz/cluster/internal/pin"
 )
 
 // An isolated leader saves two entries, and another leader overwrites them. Until the new entries

@@ -1,7 +1,7 @@
 package cluster
 
 import (
-	"raftviz/cluster/internal/lab/setting"
+	"raftviz/cluster/internal/setting"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

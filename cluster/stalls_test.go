@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"raftviz/cluster"
-	"raftviz/cluster/internal/input/pin"
+	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/view"
 )
 

@@ -3,7 +3,7 @@ package cluster
 import (
 	"slices"
 
-	"raftviz/cluster/internal/lab/setting"
+	"raftviz/cluster/internal/setting"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

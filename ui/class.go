@@ -9,7 +9,7 @@ import (
 	"github.com/muesli/termenv"
 
 	"raftviz/cluster/say"
-	"raftviz/ui/internal/teach/class"
+	"raftviz/internal/class"
 	"raftviz/walkthrough"
 )
 

@@ -5,8 +5,8 @@ import (
 	"io"
 	"time"
 
-	"raftviz/ui/internal/pictures"
-	"raftviz/ui/internal/screen"
+	"raftviz/ui/pictures"
+	"raftviz/ui/screen"
 	"raftviz/walkthrough"
 )
 

@@ -11,7 +11,7 @@ import (
 	"syscall"
 	"testing"
 
-	"raftviz/ui/internal/screen/screentest"
+	"raftviz/ui/screen/screentest"
 	"raftviz/walkthrough"
 )
 

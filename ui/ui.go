@@ -18,12 +18,12 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/ui/config"
-	"raftviz/ui/internal/screen"
-	"raftviz/ui/internal/screen/cmdrunner"
-	"raftviz/ui/internal/screen/display"
-	"raftviz/ui/internal/screen/rescued"
-	"raftviz/ui/internal/teach/lessons"
 	"raftviz/ui/lang"
+	"raftviz/ui/lessons"
+	"raftviz/ui/screen"
+	"raftviz/ui/screen/cmdrunner"
+	"raftviz/ui/screen/display"
+	"raftviz/ui/screen/rescued"
 	"raftviz/walkthrough"
 )
 

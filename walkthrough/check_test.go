@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftviz/cluster/report"
+	"raftviz/cluster/transcript"
 )
 
 // lesson returns a lesson with the steps in a Markdown text.
@@ -42,8 +42,8 @@ func TestCheckReturnsTheFirstFailure(t *testing.T) {
 				t.Error(err)
 			case tt.want != "" && (err == nil || !strings.HasPrefix(err.Error(), tt.want)):
 				t.Errorf("got  %v\nwant %s", err, tt.want)
-			case tt.want != "" && report.ExitStatus(err) != report.ExitUnmet:
-				t.Errorf("the exit status is %d, want %d", report.ExitStatus(err), report.ExitUnmet)
+			case tt.want != "" && transcript.ExitStatus(err) != transcript.ExitUnmet:
+				t.Errorf("the exit status is %d, want %d", transcript.ExitStatus(err), transcript.ExitUnmet)
 			}
 		})
 	}
@@ -72,7 +72,7 @@ func TestCheckFailsForAnUnnamedViolation(t *testing.T) {
 			unnamed = append(unnamed, line)
 		}
 	}
-	if err := lesson(t, "## A\n\n```raft\n"+strings.Join(unnamed, "")+"```\n").Check(context.Background()); err == nil || report.ExitStatus(err) != report.ExitUnmet {
+	if err := lesson(t, "## A\n\n```raft\n"+strings.Join(unnamed, "")+"```\n").Check(context.Background()); err == nil || transcript.ExitStatus(err) != transcript.ExitUnmet {
 		t.Errorf("without the command violated, the error is %v", err)
 	}
 }

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftviz/cluster/report"
+	"raftviz/cluster/transcript"
 )
 
 // taskLesson returns a lesson in which n1 leads. Its task is in line 14, and has these lines, which "; " separates.
@@ -63,7 +63,7 @@ func TestCheckJudgesTheSolutionOfATask(t *testing.T) {
 		if err == nil {
 			err = l.Check(t.Context())
 		}
-		if report.ExitStatus(err) != c.status || err != nil && !strings.Contains(err.Error(), c.want) {
+		if transcript.ExitStatus(err) != c.status || err != nil && !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%s: the error is %v; want the status %d and %q", c.lines, err, c.status, c.want)
 		}
 	}

@@ -6,11 +6,11 @@ import (
 	"strings"
 
 	"raftviz/cluster"
-	"raftviz/cluster/internal/explain/readycause"
-	"raftviz/cluster/internal/explain/whyanswer"
+	"raftviz/cluster/explain/readycause"
+	"raftviz/cluster/explain/why"
+	"raftviz/cluster/explain/whycause"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
-	"raftviz/cluster/why"
 )
 
 // This file has the arguments of "why", and the commands about calls into raft.
@@ -90,12 +90,12 @@ func whyReady(l *cluster.Lab, at int, node string, number int) (say.Sayer, error
 // whyLeader returns the output of "why leader". Released scripts can have a number after it, which has no meaning.
 func whyLeader(l *cluster.Lab, at, number int) say.Sayer {
 	if number == 0 {
-		return whySubject(l, at, whyanswer.Subject{})
+		return whySubject(l, at, whycause.Subject{})
 	}
 	var lines say.Lines
 	lines.Linef(`the number %d is ignored; for an earlier step, use "goto" first`, number)
 	lines.Append(why.Leader(l.Kept(), at, l.Settings()))
-	return about(whyanswer.Subject{}, &lines)
+	return about(whycause.Subject{}, &lines)
 }
 
 func whyMessage(l *cluster.Lab, at, number int) (say.Sayer, error) {
@@ -106,7 +106,7 @@ func whyMessage(l *cluster.Lab, at, number int) (say.Sayer, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &whyanswer.Answer{Plain: &e.Summary, Ground: e.Sender, Facts: e.Calls, FactsHaveGround: true}, nil
+	return &whycause.Answer{Plain: &e.Summary, Ground: e.Sender, Facts: e.Calls, FactsHaveGround: true}, nil
 }
 
 // aStepOrShown is the type of an optional step. It is -1 if it is left out.

@@ -8,7 +8,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/condition"
-	"raftviz/cluster/internal/input/stoppoint"
+	"raftviz/cluster/internal/stoppoint"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"raftviz/cluster"
-	"raftviz/cluster/internal/model/givenlogs"
+	"raftviz/cluster/internal/givenlogs"
 	"raftviz/cluster/say"
 )
 

@@ -1,10 +1,10 @@
 package command
 
 import (
+	"raftviz/cluster/explain/trace"
+	"raftviz/cluster/explain/why"
 	"raftviz/cluster/say"
-	"raftviz/cluster/trace"
 	"raftviz/cluster/view"
-	"raftviz/cluster/why"
 )
 
 // stillJoint says that raft has missed leaving the joint configuration that the change of a story has begun. It returns nil

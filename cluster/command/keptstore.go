@@ -4,7 +4,7 @@ import (
 	"strconv"
 
 	"raftviz/cluster"
-	"raftviz/cluster/internal/input/pin"
+	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

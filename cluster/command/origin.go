@@ -3,8 +3,8 @@ package command
 import (
 	"slices"
 
-	"raftviz/cluster/internal/model/givenlogs"
-	"raftviz/cluster/internal/model/proof"
+	"raftviz/cluster/internal/givenlogs"
+	"raftviz/cluster/internal/proof"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

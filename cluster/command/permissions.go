@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftviz/cluster/internal/lab/setting"
+	"raftviz/cluster/internal/setting"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"

@@ -3,7 +3,7 @@ package command
 import (
 	"maps"
 
-	"raftviz/cluster/internal/input/pin"
+	"raftviz/cluster/internal/pin"
 )
 
 // pinKey is the name of the pin in Args. No Param has it, so the text of a command does not show the pin.

@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"raftviz/cluster"
-	"raftviz/cluster/internal/debuggee/linelog"
-	"raftviz/cluster/internal/debuggee/linetext"
-	"raftviz/cluster/internal/input/stoppoint"
+	"raftviz/cluster/debuggee/linelog"
+	"raftviz/cluster/internal/linetext"
+	"raftviz/cluster/internal/stoppoint"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

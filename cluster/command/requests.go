@@ -6,10 +6,9 @@ import (
 	"unicode"
 
 	"raftviz/cluster"
-	"raftviz/cluster/internal/explain/whyanswer"
-	"raftviz/cluster/internal/explain/whycause"
+	"raftviz/cluster/explain/trace"
+	"raftviz/cluster/explain/whycause"
 	"raftviz/cluster/say"
-	"raftviz/cluster/trace"
 	"raftviz/cluster/view"
 )
 
@@ -38,15 +37,15 @@ func whyRequest(l *cluster.Lab, at int, r *view.Request) (say.Sayer, error) {
 	if err != nil {
 		return nil, err
 	}
-	subject := whyanswer.Subject{Request: r, Resend: resendCommand(r)}
+	subject := whycause.Subject{Request: r, Resend: resendCommand(r)}
 	if id, index := holderOf(&l.Step(at).View, story); id != 0 {
-		a := whySubject(l, at, whyanswer.Subject{Node: id, Index: index})
+		a := whySubject(l, at, whycause.Subject{Node: id, Index: index})
 		if !story.Fate.IsLost() {
 			subject.Node, subject.Index = id, index
 		}
 		return about(subject, a), nil
 	}
-	a := &whyanswer.Answer{First: []*say.Text{say.New("%s: %s", r, story.Outcome)}}
+	a := &whycause.Answer{First: []*say.Text{say.New("%s: %s", r, story.Outcome)}}
 	finder := whycause.At(l.Kept(), at)
 	a.Because(finder.OfRequest(story)...)
 	if finder.IsAnsweredRead(r) {

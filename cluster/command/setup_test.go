@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"raftviz/cluster"
-	"raftviz/cluster/internal/lab/setting"
+	"raftviz/cluster/internal/setting"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -19,7 +19,7 @@ func TestEverySettingIsComplete(t *testing.T) {
 	for field := range reflect.TypeFor[cluster.Settings]().Fields() {
 		hasRow := slices.ContainsFunc(setting.Rows, func(r *setting.Row) bool { return r.Field == field.Name })
 		if !hasRow && field.Name != "NoStrictCheck" && field.Name != "HasThresholds" { // no argument names these
-			t.Errorf("Settings.%s needs a row in cluster/internal/lab/setting/rows.go", field.Name)
+			t.Errorf("Settings.%s needs a row in cluster/internal/setting/rows.go", field.Name)
 		}
 	}
 	for _, r := range setting.Rows {

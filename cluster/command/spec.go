@@ -13,7 +13,7 @@ import (
 	"strings"
 
 	"raftviz/cluster"
-	"raftviz/cluster/internal/input/pin"
+	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"raftviz/cluster/condition"
-	"raftviz/cluster/internal/input/stoppoint"
+	"raftviz/cluster/internal/stoppoint"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -4,18 +4,17 @@ import (
 	"slices"
 
 	"raftviz/cluster"
-	"raftviz/cluster/internal/explain/whyanswer"
-	"raftviz/cluster/internal/explain/whycause"
-	"raftviz/cluster/internal/model/nodefacts"
+	"raftviz/cluster/explain/why"
+	"raftviz/cluster/explain/whycause"
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
-	"raftviz/cluster/why"
 )
 
 // This file finds the subject of a bare "why", and of "why commit".
 
 // whySubject returns the output of "why" about an entry, a node or the cluster.
-func whySubject(l *cluster.Lab, at int, s whyanswer.Subject) *whyanswer.Answer {
+func whySubject(l *cluster.Lab, at int, s whycause.Subject) *whycause.Answer {
 	h := l.Kept()
 	switch {
 	case s.Node == 0:
@@ -27,10 +26,10 @@ func whySubject(l *cluster.Lab, at int, s whyanswer.Subject) *whyanswer.Answer {
 }
 
 // about returns an output as an answer to which a session adds the future of a subject.
-func about(s whyanswer.Subject, output say.Sayer) *whyanswer.Answer {
-	a, hasRows := output.(*whyanswer.Answer)
+func about(s whycause.Subject, output say.Sayer) *whycause.Answer {
+	a, hasRows := output.(*whycause.Answer)
 	if !hasRows {
-		a = &whyanswer.Answer{Plain: output}
+		a = &whycause.Answer{Plain: output}
 	}
 	a.Subject = &s
 	return a
@@ -43,11 +42,11 @@ func whyBare(l *cluster.Lab, at int) (say.Sayer, error) {
 	v := &l.Step(at).View
 	stale, replay := whycause.At(l.Kept(), at).StaleReplay()
 	subject, waits := waitingSubject(v)
-	var a *whyanswer.Answer
+	var a *whycause.Answer
 	read, put := newestWaiting(l, v, view.ReadRequest), newestWaiting(l, v, view.PutRequest)
 	switch {
 	case stale != nil && len(v.Violations) == 0:
-		a = &whyanswer.Answer{First: []*say.Text{stale}}
+		a = &whycause.Answer{First: []*say.Text{stale}}
 		a.Because(replay...)
 	case waits:
 		a = whySubject(l, at, subject)
@@ -55,14 +54,14 @@ func whyBare(l *cluster.Lab, at int) (say.Sayer, error) {
 			a.First = slices.Insert(a.First, 0, say.New("%v is violated", v.Violations[0].Property))
 		}
 	case len(v.Violations) > 0:
-		a = &whyanswer.Answer{First: []*say.Text{say.New("%s", v.Violations[0])}}
+		a = &whycause.Answer{First: []*say.Text{say.New("%s", v.Violations[0])}}
 		a.Because(whycause.At(l.Kept(), at).OfViolation(v.Violations[0])...)
 	case read != nil && (brokenNode(v) == 0 || brokenNode(v) == read.Node):
 		return whyRequest(l, at, read)
 	case put != nil && brokenNode(v) == 0:
 		return whyRequest(l, at, put)
 	default:
-		a = whySubject(l, at, whyanswer.Subject{Node: brokenNode(v)})
+		a = whySubject(l, at, whycause.Subject{Node: brokenNode(v)})
 	}
 	if read != nil {
 		a.First = append(a.First, say.New("the read of step %d waits at %v", read.Step, read.Node))
@@ -71,14 +70,14 @@ func whyBare(l *cluster.Lab, at int) (say.Sayer, error) {
 }
 
 // waitingSubject returns the cluster if no leader is known to work, or else the first entry that waits for its commit.
-func waitingSubject(v *view.View) (s whyanswer.Subject, waits bool) {
+func waitingSubject(v *view.View) (s whycause.Subject, waits bool) {
 	l := v.Node(why.StandingOf(v).Leader)
 	if l == nil || l.Unobserved() || v.IsRecorded() {
-		return whyanswer.Subject{}, true
+		return whycause.Subject{}, true
 	}
 	// If only the empty entry of a new leader waits, the election is the question.
 	isNew := l.Log.Term(l.Commit) != l.Term
-	return whyanswer.Subject{Node: l.ID, Index: l.Commit + 1}, l.Commit < l.Log.Last() && (!isNew || len(v.Requests) > 0)
+	return whycause.Subject{Node: l.ID, Index: l.Commit + 1}, l.Commit < l.Log.Last() && (!isNew || len(v.Requests) > 0)
 }
 
 // newestWaiting returns the newest request of a kind that has no answer. It is nil for none, and if the steps lack its start.
@@ -129,7 +128,7 @@ func whyCommit(l *cluster.Lab, at int) say.Sayer {
 		}
 	}
 	if n == nil { // nothing waits but an election
-		return whySubject(l, at, whyanswer.Subject{})
+		return whySubject(l, at, whycause.Subject{})
 	}
-	return whySubject(l, at, whyanswer.Subject{Node: n.ID, Index: min(n.Commit+1, n.Log.Last())})
+	return whySubject(l, at, whycause.Subject{Node: n.ID, Index: min(n.Commit+1, n.Log.Last())})
 }

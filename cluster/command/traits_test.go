@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"raftviz/cluster/internal/etcd/repair"
+	"raftviz/cluster/repair"
 )
 
 func TestEveryCommandDeclaresItsTraits(t *testing.T) {

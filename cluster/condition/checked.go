@@ -6,8 +6,6 @@ import (
 	"sync"
 
 	"github.com/expr-lang/expr"
-
-	"raftviz/cluster/internal/input/condspelling"
 )
 
 // checkedTexts remembers valid conditions with their mistakes. Replays, lessons and searches parse the same lines many times.
@@ -46,5 +44,5 @@ func (c *checkedTexts) check(text string) (mistake, err error) {
 
 // findMistake returns the result of Condition.Mistake for the text that e has compiled.
 func (e *evaluator) findMistake(text string) error {
-	return cmp.Or(e.reader.wrongNil, condspelling.Check(text))
+	return cmp.Or(e.reader.wrongNil, Check(text))
 }

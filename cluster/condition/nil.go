@@ -6,7 +6,7 @@ import (
 
 	"github.com/expr-lang/expr/ast"
 
-	"raftviz/cluster/internal/input/condsyntax"
+	"raftviz/cluster/internal/condsyntax"
 	"raftviz/cluster/say"
 )
 

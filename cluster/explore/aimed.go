@@ -8,7 +8,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/explore/internal/engine"
-	"raftviz/cluster/random"
+	"raftviz/cluster/internal/random"
 	"raftviz/cluster/view"
 )
 

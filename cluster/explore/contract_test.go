@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"raftviz/cluster/explore/internal/engine"
+	"raftviz/cluster/internal/random"
 	"raftviz/cluster/labtest"
-	"raftviz/cluster/random"
 	"raftviz/cluster/view"
 )
 

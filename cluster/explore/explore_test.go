@@ -11,10 +11,10 @@ import (
 
 	"raftviz/cluster/explore"
 	"raftviz/cluster/labtest"
-	"raftviz/cluster/report"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
+	"raftviz/cluster/transcript"
 	"raftviz/cluster/view"
 )
 
@@ -163,11 +163,11 @@ func checkFails(t *testing.T, f *explore.Finding) {
 		t.Fatal(err)
 	}
 	on := session.New("")
-	err = report.Run(context.Background(), s, on, io.Discard, report.Quiet)
+	err = transcript.Run(context.Background(), s, on, io.Discard, transcript.Quiet)
 	if closing := on.Close(); closing != nil {
 		t.Fatal(closing)
 	}
-	if report.ExitStatus(err) != report.ExitUnmet || !strings.Contains(err.Error(), f.Fails()) {
+	if transcript.ExitStatus(err) != transcript.ExitUnmet || !strings.Contains(err.Error(), f.Fails()) {
 		t.Errorf("the script ends with %v, want %s", err, f.Fails())
 	}
 	var at *script.Error

@@ -8,7 +8,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/explore/internal/engine"
-	"raftviz/cluster/internal/input/pin"
+	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
 )

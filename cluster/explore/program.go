@@ -3,9 +3,9 @@ package explore
 import (
 	"context"
 
+	"raftviz/cluster/debuggee"
 	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/explore/internal/programsearch"
-	"raftviz/cluster/internal/debuggee"
 	"raftviz/cluster/say"
 )
 

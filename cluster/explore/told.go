@@ -1,8 +1,8 @@
 package explore
 
 import (
+	"raftviz/cluster/explain/harmstory"
 	"raftviz/cluster/explore/internal/engine"
-	"raftviz/cluster/internal/explain/harmstory"
 	"raftviz/cluster/say"
 )
 

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"math"
 
-	"raftviz/cluster/random"
+	"raftviz/cluster/internal/random"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
 )

@@ -6,7 +6,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
-	"raftviz/cluster/internal/input/pin"
+	"raftviz/cluster/internal/pin"
 )
 
 // A "restart" with a Config.Applied that breaks raft's contract can harm a correct cluster. A student may try it, but it earns

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"raftviz/cluster/command"
-	"raftviz/cluster/internal/input/pin"
+	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/session"
 )
 

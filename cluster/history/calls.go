@@ -4,7 +4,7 @@ import (
 	"iter"
 	"slices"
 
-	"raftviz/cluster/internal/lab/raftcalls"
+	"raftviz/cluster/internal/raftcalls"
 	"raftviz/cluster/view"
 )
 

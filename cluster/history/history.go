@@ -14,8 +14,8 @@ import (
 	"sync"
 	"unsafe"
 
-	"raftviz/cluster/internal/lab/raftcalls"
-	"raftviz/cluster/internal/lab/slab"
+	"raftviz/cluster/internal/raftcalls"
+	"raftviz/cluster/internal/slab"
 	"raftviz/cluster/view"
 )
 

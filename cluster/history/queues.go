@@ -4,7 +4,7 @@ import (
 	"slices"
 	"sort"
 
-	"raftviz/cluster/internal/lab/raftcalls"
+	"raftviz/cluster/internal/raftcalls"
 	"raftviz/cluster/view"
 )
 

@@ -3,7 +3,7 @@ package history
 import (
 	"testing"
 
-	"raftviz/cluster/internal/lab/raftcalls"
+	"raftviz/cluster/internal/raftcalls"
 	"raftviz/cluster/view"
 )
 

@@ -16,7 +16,7 @@ import (
 
 	"go.etcd.io/etcd/server/v3/wal"
 
-	"raftviz/cluster/internal/lab/testhook"
+	"raftviz/cluster/internal/testhook"
 )
 
 // effortVariable is the environment variable that makes tests longer. Its value multiplies the

@@ -6,7 +6,7 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/model/membership"
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/view"
 )
 
@@ -60,13 +60,13 @@ func ToSnapshot(v *view.Snapshot) raftpb.Snapshot {
 }
 
 // FromConfState converts a configuration for views.
-func FromConfState(cs *raftpb.ConfState) view.Config { return membership.FromConfState(cs) }
+func FromConfState(cs *raftpb.ConfState) view.Config { return nodefacts.FromConfState(cs) }
 
 // ToConfState is the inverse of FromConfState.
-func ToConfState(c *view.Config) raftpb.ConfState { return membership.ToConfState(c) }
+func ToConfState(c *view.Config) raftpb.ConfState { return nodefacts.ToConfState(c) }
 
 // Reconfigure returns the configuration after a committed change, as raft applies it. It returns an error if
 // the change is not possible.
 func Reconfigure(c *view.Config, change raftpb.ConfChangeI) (*view.Config, error) {
-	return membership.Reconfigure(c, change)
+	return nodefacts.Reconfigure(c, change)
 }

@@ -5,7 +5,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/debuggee/wire"
+	"raftviz/cluster/debuggee/wire"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -3,7 +3,7 @@ package node
 import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/lab/raftcalls"
+	"raftviz/cluster/internal/raftcalls"
 	"raftviz/cluster/node/internal/raw"
 	"raftviz/cluster/view"
 )

@@ -5,7 +5,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/model/availability"
+	"raftviz/cluster/explain/availability"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"sync"
 
-	"raftviz/cluster/internal/model/availability"
+	"raftviz/cluster/explain/availability"
 	"raftviz/cluster/view"
 )
 

@@ -1,7 +1,7 @@
 package safety
 
 import (
-	"raftviz/cluster/internal/etcd/repair"
+	"raftviz/cluster/repair"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -13,9 +13,9 @@ import (
 	"strings"
 
 	"raftviz/cluster/command"
-	"raftviz/cluster/internal/input/pin"
-	"raftviz/cluster/internal/input/userfile"
+	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/say"
+	"raftviz/cluster/userfile"
 	"raftviz/cluster/view"
 )
 

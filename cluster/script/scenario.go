@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"raftviz/cluster/command"
-	"raftviz/cluster/internal/lab/setting"
+	"raftviz/cluster/internal/setting"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

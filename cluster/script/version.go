@@ -7,7 +7,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
-	"raftviz/cluster/internal/lab/setting"
+	"raftviz/cluster/internal/setting"
 	"raftviz/cluster/view"
 )
 

@@ -4,7 +4,7 @@ import (
 	"sync"
 
 	"raftviz/cluster"
-	"raftviz/cluster/internal/input/stoppoint"
+	"raftviz/cluster/internal/stoppoint"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

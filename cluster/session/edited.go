@@ -3,10 +3,10 @@ package session
 import (
 	"strings"
 
-	"raftviz/cluster/internal/input/pin"
-	"raftviz/cluster/internal/input/userfile"
+	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
+	"raftviz/cluster/userfile"
 )
 
 // This file decides whether the pins of a session still hold if its checksum does not. The checksum of 0.13.0 includes the

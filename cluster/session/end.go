@@ -6,7 +6,7 @@ import (
 	"regexp"
 	"strings"
 
-	"raftviz/cluster/internal/input/pin"
+	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -6,9 +6,9 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/explain/harmstory"
 	"raftviz/cluster/explore"
-	"raftviz/cluster/internal/explain/harmstory"
-	"raftviz/cluster/internal/input/pin"
+	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"sync/atomic"
 
+	"raftviz/cluster/debuggee"
 	"raftviz/cluster/explore"
-	"raftviz/cluster/internal/debuggee"
 	"raftviz/cluster/say"
 )
 

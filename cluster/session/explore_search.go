@@ -7,8 +7,8 @@ import (
 	"go.etcd.io/etcd/server/v3/wal"
 
 	"raftviz/cluster/disk"
+	"raftviz/cluster/explain/harmstory"
 	"raftviz/cluster/explore"
-	"raftviz/cluster/internal/explain/harmstory"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"raftviz/cluster/command"
-	"raftviz/cluster/internal/explain/flood"
+	"raftviz/cluster/explain/flood"
 	"raftviz/cluster/say"
 )
 

@@ -6,8 +6,8 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/disk"
-	"raftviz/cluster/internal/input/userfile"
 	"raftviz/cluster/say"
+	"raftviz/cluster/userfile"
 )
 
 // Limits are the limits of a guest: a user who reaches this process over the network.

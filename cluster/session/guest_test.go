@@ -12,9 +12,9 @@ import (
 	"testing"
 
 	"raftviz/cluster/command"
-	"raftviz/cluster/internal/input/userfile"
 	"raftviz/cluster/node"
 	"raftviz/cluster/say"
+	"raftviz/cluster/userfile"
 	"raftviz/cluster/userloop"
 )
 

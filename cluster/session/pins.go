@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"raftviz/cluster/command"
-	"raftviz/cluster/internal/input/pin"
-	"raftviz/cluster/internal/model/availability"
+	"raftviz/cluster/explain/availability"
+	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/script"
 )
 

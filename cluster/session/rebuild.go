@@ -7,7 +7,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
-	"raftviz/cluster/internal/debuggee"
+	"raftviz/cluster/debuggee"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cluster/view"

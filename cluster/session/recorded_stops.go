@@ -5,10 +5,10 @@ import (
 	"slices"
 
 	"raftviz/cluster"
-	"raftviz/cluster/internal/debuggee"
-	"raftviz/cluster/internal/debuggee/linelog"
-	"raftviz/cluster/internal/debuggee/linetext"
-	"raftviz/cluster/internal/input/stoppoint"
+	"raftviz/cluster/debuggee"
+	"raftviz/cluster/debuggee/linelog"
+	"raftviz/cluster/internal/linetext"
+	"raftviz/cluster/internal/stoppoint"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -6,7 +6,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/explain/totals"
+	"raftviz/cluster/explain/seeds"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 )
@@ -81,8 +81,8 @@ func TestTheTotalsAgreeWithTheMessages(t *testing.T) {
 				}
 			}
 		}
-		got := totals.Of(s.Lab().Kept(), s.At())
-		for f, want := range (totals.Totals{totals.Elections: len(r.votes), totals.SplitVotes: r.countSplits(), totals.Leaderless: leaderless}) {
+		got := seeds.TotalsOf(s.Lab().Kept(), s.At())
+		for f, want := range (seeds.Totals{seeds.Elections: len(r.votes), seeds.SplitVotes: r.countSplits(), seeds.Leaderless: leaderless}) {
 			if got[f] != want {
 				t.Errorf("seed %d: %s is %d, but the messages give %d", seed, f.Name(), got[f], want)
 			}

@@ -2,7 +2,7 @@ package session
 
 import (
 	"raftviz/cluster/condition"
-	"raftviz/cluster/internal/model/proof"
+	"raftviz/cluster/internal/proof"
 	"raftviz/cluster/say"
 )
 

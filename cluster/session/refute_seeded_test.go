@@ -10,7 +10,7 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/command/testdata/draw"
 	"raftviz/cluster/condition"
-	"raftviz/cluster/internal/lab/setting"
+	"raftviz/cluster/internal/setting"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 )

@@ -11,8 +11,7 @@ import (
 	"pgregory.net/rapid"
 
 	"raftviz/cluster/command"
-	"raftviz/cluster/internal/explain/seeds"
-	"raftviz/cluster/internal/explain/totals"
+	"raftviz/cluster/explain/seeds"
 	"raftviz/cluster/labtest"
 )
 
@@ -114,23 +113,23 @@ func TestAWrongVariationSaysWhatToDo(t *testing.T) {
 
 func TestTheTotalsOfKnownRuns(t *testing.T) {
 	t.Parallel()
-	for lines, want := range map[string]totals.Totals{
-		"cluster; run 3; campaign 1; settle; isolate 1; run 4":       {totals.Elections: 1, totals.Leaderless: 7, totals.LeaderlessLater: 4},
-		withLeader + "; crash 1; timeout 2 12; timeout 3 12; run 12": {totals.Elections: 2, totals.SplitVotes: 1, totals.Leaderless: 12},
+	for lines, want := range map[string]seeds.Totals{
+		"cluster; run 3; campaign 1; settle; isolate 1; run 4":       {seeds.Elections: 1, seeds.Leaderless: 7, seeds.LeaderlessLater: 4},
+		withLeader + "; crash 1; timeout 2 12; timeout 3 12; run 12": {seeds.Elections: 2, seeds.SplitVotes: 1, seeds.Leaderless: 12},
 		"cluster nodes=4 delay=1; settle; link 1->4 delay=14; link 2->3 delay=3; link 2->4 delay=11; " +
-			"timeout 4 19; campaign 1; campaign 2; timeout 1 10; timeout 2 19; run 20 settled": {totals.SplitVotes: 1},
-		"cluster nodes=5 election=6 seed=16; settle; link all delay=1..6; run 150 settled":        {totals.SplitVotes: 12}, // n5 can still win the last term
-		"cluster; settle; campaign 1; run 5 settled; slow-disk leader 40; put x 1; run 9 settled": {totals.Leaderless: 0, totals.DiskBlocked: 9},
-		withLeader + "; slow-disk 2 40; put x 1; run 9 settled":                                   {totals.DiskBlocked: 0, totals.EndsLeaderless: 0},
-		withLeader + "; slow-disk 2 4; crash 3; put x 1; run 9 settled":                           {totals.DiskBlocked: 4},
-		"cluster; link all loss=100%; run 40":                                                     {totals.SplitVotes: 0, totals.Leaderless: 40},
-		"cluster; settle; campaign 1; campaign 2; settle":                                         {totals.Elections: 1, totals.SplitVotes: 0},
+			"timeout 4 19; campaign 1; campaign 2; timeout 1 10; timeout 2 19; run 20 settled": {seeds.SplitVotes: 1},
+		"cluster nodes=5 election=6 seed=16; settle; link all delay=1..6; run 150 settled":        {seeds.SplitVotes: 12}, // n5 can still win the last term
+		"cluster; settle; campaign 1; run 5 settled; slow-disk leader 40; put x 1; run 9 settled": {seeds.Leaderless: 0, seeds.DiskBlocked: 9},
+		withLeader + "; slow-disk 2 40; put x 1; run 9 settled":                                   {seeds.DiskBlocked: 0, seeds.EndsLeaderless: 0},
+		withLeader + "; slow-disk 2 4; crash 3; put x 1; run 9 settled":                           {seeds.DiskBlocked: 4},
+		"cluster; link all loss=100%; run 40":                                                     {seeds.SplitVotes: 0, seeds.Leaderless: 40},
+		"cluster; settle; campaign 1; campaign 2; settle":                                         {seeds.Elections: 1, seeds.SplitVotes: 0},
 		withLeader + "; put a 1; settle; slow-disk 1 2; put b 1; run 2 settled; slow-disk 1 7; put c 1; run 7 settled; put d 1; read a": {
-			totals.Ticks: 9, totals.MedianWait: 2, totals.LongestWait: 7, totals.UnansweredPuts: 1, totals.Leaderless: 0,
+			seeds.Ticks: 9, seeds.MedianWait: 2, seeds.LongestWait: 7, seeds.UnansweredPuts: 1, seeds.Leaderless: 0,
 		},
 	} {
 		s := scripted(t, lines)
-		got := totals.Of(s.Lab().Kept(), s.At())
+		got := seeds.TotalsOf(s.Lab().Kept(), s.At())
 		for f := range want {
 			if got[f] != want[f] {
 				t.Errorf("%s: %s is %d, want %d", lines, f.Name(), got[f], want[f])
@@ -150,7 +149,7 @@ func TestEachFigureOfASeedIsThatOfItsBranch(t *testing.T) {
 		for _, run := range table.Seeds {
 			mustDo(t, s, "branch main")
 			mustDo(t, s, fmt.Sprintf("rerun seed=%d %s", run.Seed, table.Changes))
-			opened := seeds.Report{Runs: []seeds.Run{{Totals: totals.Of(s.Lab().Kept(), s.At())}}}
+			opened := seeds.Report{Runs: []seeds.Run{{Totals: seeds.TotalsOf(s.Lab().Kept(), s.At())}}}
 			if want := opened.Record().Seeds[0].Totals; !slices.Equal(run.Totals, want) {
 				t.Errorf("seed %d has %v, and its branch %v", run.Seed, run.Totals, want)
 			}

@@ -11,9 +11,9 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/disk"
-	"raftviz/cluster/internal/input/userfile"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
+	"raftviz/cluster/userfile"
 )
 
 // save runs the command "save".

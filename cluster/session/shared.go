@@ -1,9 +1,9 @@
 package session
 
 import (
-	"raftviz/cluster/internal/input/userfile"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
+	"raftviz/cluster/userfile"
 )
 
 // sharedName stands for the path in errors about a shared script.

@@ -8,7 +8,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/disk"
-	"raftviz/cluster/internal/input/pin"
+	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/say"
 )
 

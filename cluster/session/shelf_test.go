@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"raftviz/cluster"
-	"raftviz/cluster/internal/input/pin"
+	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 )

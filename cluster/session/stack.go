@@ -3,9 +3,9 @@ package session
 import (
 	"raftviz/cluster"
 	"raftviz/cluster/command"
-	"raftviz/cluster/internal/explain/readycause"
-	"raftviz/cluster/internal/explain/stack"
-	"raftviz/cluster/internal/lab/raftcalls"
+	"raftviz/cluster/explain/readycause"
+	"raftviz/cluster/explain/stack"
+	"raftviz/cluster/internal/raftcalls"
 	"raftviz/cluster/say"
 )
 

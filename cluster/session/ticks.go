@@ -7,7 +7,7 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/condition"
-	"raftviz/cluster/internal/lab/setting"
+	"raftviz/cluster/internal/setting"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

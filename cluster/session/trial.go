@@ -5,8 +5,8 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
-	"raftviz/cluster/internal/explain/forecast"
-	"raftviz/cluster/internal/explain/whyanswer"
+	"raftviz/cluster/explain/forecast"
+	"raftviz/cluster/explain/whycause"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -14,7 +14,7 @@ import (
 // withReplays adds to the output of "why" or "check" what the real nodes do after the shown step. A replay that fails is no
 // error of the command. If mayReplay is false, the output only says that.
 func (s *Session) withReplays(c command.Command, output say.Sayer, mayReplay bool) say.Sayer {
-	if a, hasRows := output.(*whyanswer.Answer); hasRows && a.Subject != nil {
+	if a, hasRows := output.(*whycause.Answer); hasRows && a.Subject != nil {
 		if err := s.complete(a, mayReplay); err != nil {
 			a.Next, a.IsWhole = []*say.Text{say.New("unknown: %s", err)}, true
 		}
@@ -43,13 +43,13 @@ func (s *Session) forecast() ([]*say.Text, error) {
 }
 
 // complete adds the rows from replays to the answer about a subject, if that waits for something.
-func (s *Session) complete(a *whyanswer.Answer, mayReplay bool) error {
+func (s *Session) complete(a *whycause.Answer, mayReplay bool) error {
 	b, about := s.current, *a.Subject
 	if b.checkReplayable("") != nil || b.lab.Recorded() {
 		return say.Errorf("only a new lab can be replayed")
 	}
 	goal := b.goalOf(about)
-	isAboutLeader := about == whyanswer.Subject{} || about == whyanswer.Subject{Node: s.View().Leader()}
+	isAboutLeader := about == whycause.Subject{} || about == whycause.Subject{Node: s.View().Leader()}
 	if goal == nil && isAboutLeader && isInTrouble(s.View()) {
 		goal = forecast.Leadership()
 	}
@@ -87,7 +87,7 @@ func (s *Session) trialOf(goal *forecast.Goal, subject view.NodeID) forecast.Tri
 }
 
 // goalOf returns what a subject waits for at the shown step, nil for nothing.
-func (b *branch) goalOf(s whyanswer.Subject) *forecast.Goal {
+func (b *branch) goalOf(s whycause.Subject) *forecast.Goal {
 	switch {
 	case s.Index != 0:
 		return forecast.OfEntry(b.lab.Kept(), b.at(), s.Node, s.Index)

@@ -3,7 +3,7 @@ package view
 import (
 	"bytes"
 
-	"raftviz/cluster/internal/model/entryfate"
+	"raftviz/cluster/internal/entryfate"
 	"raftviz/cluster/say"
 )
 

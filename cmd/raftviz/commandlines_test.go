@@ -31,7 +31,7 @@ func commandLines(page string) (lines []string) {
 func TestCommandLinesInTheDocumentationWork(t *testing.T) {
 	t.Parallel()
 	const root = "../.."
-	incident := filepath.Join(root, "cluster/evidence/testdata/incidents/stalled-leader-with-data")
+	incident := filepath.Join(root, "internal/open/testdata/incidents/stalled-leader-with-data")
 	script, err := os.ReadFile(filepath.Join(root, "docs/pictures/logs.raft"))
 	if err != nil {
 		t.Fatal(err)

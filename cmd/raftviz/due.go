@@ -11,11 +11,11 @@ import (
 	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
-	"raftviz/cmd/raftviz/internal/gradebook"
+	"raftviz/internal/gradebook"
 	"raftviz/ui/lang"
 )
 
-// This file reads the times and the replaced files that ui/internal/teach/handin writes. docs/grading.md describes both.
+// This file reads the times and the replaced files that internal/class/handin writes. docs/grading.md describes both.
 
 const replacedDir = "replaced"
 

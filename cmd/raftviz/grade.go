@@ -19,11 +19,11 @@ import (
 
 	"raftviz/cluster/explore"
 	"raftviz/cluster/grade"
-	"raftviz/cluster/report"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
-	"raftviz/cmd/raftviz/internal/gradebook"
-	"raftviz/cmd/raftviz/internal/office"
+	"raftviz/cluster/transcript"
+	"raftviz/internal/gradebook"
+	"raftviz/internal/gradebook/office"
 	"raftviz/ui"
 	"raftviz/ui/lang"
 )
@@ -268,7 +268,7 @@ func (g *grading) asChild(e exam, file string) error {
 	}
 	marks, err := e.run(file, g.in, g.steps)
 	if err != nil {
-		return &ui.ExitError{Code: report.ExitWrong, Err: err}
+		return &ui.ExitError{Code: transcript.ExitWrong, Err: err}
 	}
 	for i := range marks {
 		marks[i].Error = say.UTF8(marks[i].Error)

@@ -15,8 +15,8 @@ import (
 	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
-	"raftviz/cmd/raftviz/internal/gradebook"
-	"raftviz/cmd/raftviz/internal/office"
+	"raftviz/internal/gradebook"
+	"raftviz/internal/gradebook/office"
 )
 
 // homework is a file that a teacher has given to raftviz grade.

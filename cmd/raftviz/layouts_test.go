@@ -15,7 +15,7 @@ import (
 	"testing"
 
 	"raftviz/cluster/labtest"
-	"raftviz/cmd/raftviz/internal/gradebook"
+	"raftviz/internal/gradebook"
 )
 
 var gradeWith = flag.String("grade-with", "", "print whether this build of raftviz reads each layout of homework right")

@@ -16,7 +16,7 @@ import (
 	"strings"
 	"time"
 
-	"raftviz/cluster/report"
+	"raftviz/cluster/transcript"
 )
 
 // This file limits the memory of commands without a screen, and runs the work of students in child processes.
@@ -43,7 +43,7 @@ func limitMemory() {
 		heap := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
 		for range time.Tick(10 * time.Millisecond) {
 			if metrics.Read(heap); heap[0].Value.Uint64() > uint64(limit-limit/8) {
-				exitWith(report.ExitWrong, fmt.Sprintf("%s: this run needs more than %d MiB; GOMEMLIMIT sets another limit", outOfMemory, limit>>20))
+				exitWith(transcript.ExitWrong, fmt.Sprintf("%s: this run needs more than %d MiB; GOMEMLIMIT sets another limit", outOfMemory, limit>>20))
 			}
 		}
 	}()
@@ -107,7 +107,7 @@ func beChild() {
 	debug.SetMaxStack(maxMemory / 8)
 	go func() {
 		_, _ = io.Copy(io.Discard, os.Stdin)
-		exit(report.ExitWrong)
+		exit(transcript.ExitWrong)
 	}()
 }
 

@@ -11,8 +11,8 @@ import (
 	"testing"
 
 	"raftviz/cluster/say"
-	"raftviz/cmd/raftviz/internal/gradebook"
-	"raftviz/cmd/raftviz/internal/office"
+	"raftviz/internal/gradebook"
+	"raftviz/internal/gradebook/office"
 )
 
 // textRows returns the XML of rows whose cells are separated by commas.

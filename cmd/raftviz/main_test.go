@@ -84,7 +84,7 @@ func scripts(t *testing.T, dir string) testscript.Params {
 			return false, fmt.Errorf("unknown condition %s", name)
 		},
 		Setup: func(e *testscript.Env) error {
-			incidents, err := filepath.Abs("../../cluster/evidence/testdata/incidents")
+			incidents, err := filepath.Abs("../../internal/open/testdata/incidents")
 			if err != nil {
 				return err
 			}

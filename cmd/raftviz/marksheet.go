@@ -16,9 +16,9 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"raftviz/cluster/grade"
-	"raftviz/cluster/report"
 	"raftviz/cluster/say"
-	"raftviz/cmd/raftviz/internal/gradebook"
+	"raftviz/cluster/transcript"
+	"raftviz/internal/gradebook"
 	"raftviz/ui"
 )
 
@@ -279,11 +279,11 @@ func (s *markSheet) finish() error {
 	case failed == 0:
 		return nil
 	case s.ofLesson:
-		return &ui.ExitError{Code: report.ExitUnmet, Err: say.Errorf("%d of %d students have not solved all tasks", failed, len(students))}
+		return &ui.ExitError{Code: transcript.ExitUnmet, Err: say.Errorf("%d of %d students have not solved all tasks", failed, len(students))}
 	case s.countsFiles:
-		return &ui.ExitError{Code: report.ExitUnmet, Err: say.Errorf("%d of %d files have not reached the goal", failed, len(students))}
+		return &ui.ExitError{Code: transcript.ExitUnmet, Err: say.Errorf("%d of %d files have not reached the goal", failed, len(students))}
 	}
-	return &ui.ExitError{Code: report.ExitUnmet, Err: say.Errorf("%d of %d students have not reached the goal", failed, len(students))}
+	return &ui.ExitError{Code: transcript.ExitUnmet, Err: say.Errorf("%d of %d students have not reached the goal", failed, len(students))}
 }
 
 // addClass gives each student a row, and prints how their names were found.

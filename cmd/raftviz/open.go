@@ -8,11 +8,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"raftviz/cluster/evidence"
-	"raftviz/cluster/evidence/diagnose"
-	"raftviz/cluster/evidence/load"
-	"raftviz/cluster/report"
 	"raftviz/cluster/say"
+	"raftviz/cluster/transcript"
+	"raftviz/internal/open/diagnose"
+	"raftviz/internal/open/evidence"
+	"raftviz/internal/open/load"
 	"raftviz/ui"
 	"raftviz/ui/frame"
 	"raftviz/ui/lang"
@@ -111,7 +111,7 @@ func (o *opening) open(ctx context.Context, paths []string) (err error) {
 	if err := o.print(r); err != nil || !o.fail || !r.Failed() {
 		return err
 	}
-	return &ui.ExitError{Code: report.ExitUnmet}
+	return &ui.ExitError{Code: transcript.ExitUnmet}
 }
 
 // readFiles reads the files. It shows the progress if this takes long.

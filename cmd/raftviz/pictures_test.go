@@ -85,7 +85,7 @@ func TestThePictureOfAnIncidentIsFresh(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Chdir("../../cluster/evidence/testdata/incidents/stalled-leader-with-data")
+	t.Chdir("../../internal/open/testdata/incidents/stalled-leader-with-data")
 	want := draw(t, []string{"open", "alpha.log", "beta.log", "gamma.log", "--screenshot", picture})
 	if *update {
 		if err := os.WriteFile(picture, want, 0o644); err != nil {

@@ -57,7 +57,7 @@ func namesOf(t *testing.T, program, source string) map[string]bool {
 	f.json("explore", "--violate", "apply-before-commit", "--workers", "1", "--out", filepath.Join(t.TempDir(), "found.raft"))
 	f.json("grade", "testdata/released/goal.raft", "testdata/released/student.raft")
 	for _, incident := range []string{"killed", "stalled-leader-with-data"} {
-		f.json("open", "../../cluster/evidence/testdata/incidents/"+incident)
+		f.json("open", "../../internal/open/testdata/incidents/"+incident)
 	}
 	return f.names
 }

@@ -12,13 +12,13 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftviz/cluster"
-	"raftviz/cluster/evidence"
-	"raftviz/cluster/evidence/copies"
-	"raftviz/cluster/evidence/datadir"
-	"raftviz/cluster/report"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
+	"raftviz/cluster/transcript"
+	"raftviz/internal/open/copies"
+	"raftviz/internal/open/datadir"
+	"raftviz/internal/open/evidence"
 	"raftviz/ui"
 	"raftviz/ui/lang"
 )
@@ -84,7 +84,7 @@ func (o *opening) tryRepair(ctx context.Context, e *evidence.Evidence) (err erro
 	}
 	ctx, stop := untilInterrupted(ctx)
 	defer stop()
-	err = report.Run(ctx, s, on, os.Stdout, readable())
+	err = transcript.Run(ctx, s, on, os.Stdout, readable())
 	if at, ok := errors.AsType[*script.Error](err); ok {
 		return &script.Error{Name: at.Name, Line: at.Line, Err: withNames{at.Err, lab.View().Names.Printer()}}
 	}

@@ -11,10 +11,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"raftviz/classroom"
 	"raftviz/cluster/disk"
 	"raftviz/cluster/say"
-	"raftviz/cmd/raftviz/internal/gradebook"
+	"raftviz/internal/class/sshserver"
+	"raftviz/internal/gradebook"
 	"raftviz/ui"
 	"raftviz/ui/config"
 	"raftviz/ui/lang"
@@ -24,7 +24,7 @@ import (
 // serve has the values of the flags of raftviz serve.
 type serve struct {
 	look
-	classroom.Options
+	sshserver.Options
 	homework bool
 	// hasResumeFlag is set if the teacher has given a value to resume.
 	resume, hasResumeFlag bool
@@ -61,7 +61,7 @@ const guestSegmentBytes = 64 << 10
 const minMemoryMiB, maxMemoryMiB = 128, 1 << 20
 
 func newServe(in lang.Language) *cobra.Command {
-	s := serve{Options: classroom.Options{HostKey: config.StateFile("ssh_host_ed25519")}}
+	s := serve{Options: sshserver.Options{HostKey: config.StateFile("ssh_host_ed25519")}}
 	c := &cobra.Command{
 		Use:        "serve [LESSON]",
 		SuggestFor: []string{"classroom", "class", "teach", "teacher", "server", "host", "ssh", "share", "students"},
@@ -94,7 +94,7 @@ func newServe(in lang.Language) *cobra.Command {
 	flags.BoolVar(&s.AsksCode, "code", false, in.T("ask for the code also on this machine, for example if a tunnel ends here"))
 	flags.BoolVar(&s.homework, "homework", false, in.T("do not present the lesson; students take it on their own"))
 	flags.BoolVar(&s.resume, "resume", false, in.T("go on with the saved class without asking; --resume=false begins a new one"))
-	numberFlag(flags, &s.MemoryMiB, "memory", classroom.DefaultMemoryMiB, minMemoryMiB, maxMemoryMiB,
+	numberFlag(flags, &s.MemoryMiB, "memory", sshserver.DefaultMemoryMiB, minMemoryMiB, maxMemoryMiB,
 		in.T("if the server keeps more than `N` MiB, close the clusters of the students who use most"))
 	s.screenFlags(in, c)
 	return c
@@ -106,7 +106,7 @@ func (s *serve) run(ctx context.Context, args []string) error {
 		return say.Errorf("serve: there is no home directory in which to save the class; set HOME or XDG_STATE_HOME")
 	}
 	disk.SetSegmentBytes(guestSegmentBytes)
-	server, err := classroom.New(s.Options)
+	server, err := sshserver.New(s.Options)
 	if err != nil {
 		return err
 	}
@@ -128,7 +128,7 @@ func (s *serve) run(ctx context.Context, args []string) error {
 }
 
 // hold serves the class in the way that the flags and the terminal choose.
-func (s *serve) hold(ctx context.Context, server *classroom.Server, lessons classLessons) error {
+func (s *serve) hold(ctx context.Context, server *sshserver.Server, lessons classLessons) error {
 	if lessons.first != nil && !s.homework && ui.CheckTerminal(ui.InsteadOfServe) == nil {
 		ctx, stop := untilInterrupted(ctx)
 		defer stop()
@@ -143,7 +143,7 @@ func (s *serve) hold(ctx context.Context, server *classroom.Server, lessons clas
 }
 
 // runUnattended serves without a presenter, until ctx ends.
-func (s *serve) runUnattended(ctx context.Context, server *classroom.Server) error {
+func (s *serve) runUnattended(ctx context.Context, server *sshserver.Server) error {
 	if warning := s.sharedNamesWarning(); warning != nil {
 		fmt.Fprintln(os.Stderr, s.Say(warning))
 	}
@@ -158,7 +158,7 @@ func (s *serve) runUnattended(ctx context.Context, server *classroom.Server) err
 }
 
 // offerHomework serves a lesson, or the lessons of a folder, without a presenter.
-func (s *serve) offerHomework(ctx context.Context, server *classroom.Server, of classLessons) error {
+func (s *serve) offerHomework(ctx context.Context, server *sshserver.Server, of classLessons) error {
 	lessons := of.all()
 	server.Hall.SetHomework(lessons)
 	fmt.Println(s.F("nobody presents; students find this in :walk: %s", say.Printable((&walkthrough.Course{Lessons: lessons}).Names())))
@@ -194,7 +194,7 @@ func (s *serve) sharedNamesWarning() *say.Text {
 }
 
 // join says how others connect.
-func (s *serve) join(server *classroom.Server) string {
+func (s *serve) join(server *sshserver.Server) string {
 	host, port, _ := net.SplitHostPort(server.Addr().String())
 	if ip := net.ParseIP(host); ip == nil || ip.IsUnspecified() {
 		host = ownAddress()
@@ -219,7 +219,7 @@ func ownAddress() string {
 }
 
 // present presents a lesson in this terminal, and serves the students until the presenter quits.
-func (s *serve) present(ctx context.Context, server *classroom.Server, of classLessons) error {
+func (s *serve) present(ctx context.Context, server *sshserver.Server, of classLessons) error {
 	progress, _ := walkthrough.OpenProgress("") // a presentation does not change the speaker's own progress
 	course, lesson := of.course, of.first
 	presents := walkthrough.Present(ui.PresentationFile())

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
-	"raftviz/classroom"
 	"raftviz/cluster/say"
+	"raftviz/internal/class/sshserver"
 	"raftviz/ui"
 	"raftviz/ui/config"
 )
@@ -22,7 +22,7 @@ import (
 func classesDir() string { return config.StateFile("classes") }
 
 // keep makes the server save its class, and resumes a saved one if the teacher wants that.
-func (s *serve) keep(server *classroom.Server, name string) error {
+func (s *serve) keep(server *sshserver.Server, name string) error {
 	isSaved := false
 	err := server.Keep(classesDir(), name, func(saved ui.SavedClass) (bool, error) {
 		isSaved = true

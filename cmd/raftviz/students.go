@@ -7,12 +7,12 @@ import (
 	"os"
 	"slices"
 
-	"raftviz/classroom"
 	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
-	"raftviz/cmd/raftviz/internal/gradebook"
-	"raftviz/cmd/raftviz/internal/office"
+	"raftviz/internal/class/sshserver"
+	"raftviz/internal/gradebook"
+	"raftviz/internal/gradebook/office"
 	"raftviz/ui"
 )
 
@@ -77,7 +77,7 @@ func readKeys(path string) ([]gradebook.Key, error) {
 	if path == "" {
 		return nil, nil
 	}
-	keys, err := classroom.ReadKeys(path)
+	keys, err := sshserver.ReadKeys(path)
 	return say.Each(keys, func(k ui.GuestKey) gradebook.Key { return gradebook.Key{Fingerprint: k.Fingerprint, Name: k.Name()} }), err
 }
 

@@ -16,7 +16,7 @@ import (
 
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
-	"raftviz/cmd/raftviz/internal/office"
+	"raftviz/internal/gradebook/office"
 )
 
 func savedAs(t *testing.T, name, content string) string {

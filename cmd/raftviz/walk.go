@@ -13,13 +13,13 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftviz/cluster/disk"
-	"raftviz/cluster/report"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
-	"raftviz/cmd/raftviz/internal/draft"
+	"raftviz/cluster/transcript"
+	"raftviz/internal/draft"
 	"raftviz/ui"
 	"raftviz/ui/lang"
-	"raftviz/ui/views/lesson"
+	"raftviz/ui/lessons/lessonview"
 	"raftviz/walkthrough"
 )
 
@@ -188,20 +188,20 @@ func checkLessons(ctx context.Context, paths []string) error {
 			case ctx.Err() != nil && len(wrong) == 0:
 				return ctx.Err()
 			case ctx.Err() != nil:
-				return &ui.ExitError{Code: report.ExitInterrupted, Err: errors.Join(wrong...)}
+				return &ui.ExitError{Code: transcript.ExitInterrupted, Err: errors.Join(wrong...)}
 			case err != nil:
 				wrong = append(wrong, err)
 			default:
 				fmt.Printf("%s: correct; %s\n", say.Printable(l.File), partsOf(l))
 				warnOfEncoding(l.File)
-				for _, fault := range slices.Concat(lesson.Faults(l), explainedAsWrong(l, right), remarkOnFirstView(l), remarkOnReviews(l, ls), ofPictures) {
+				for _, fault := range slices.Concat(lessonview.Faults(l), explainedAsWrong(l, right), remarkOnFirstView(l), remarkOnReviews(l, ls), ofPictures) {
 					fmt.Fprintln(os.Stderr, say.Printable(fmt.Sprint(fault))) // a warning
 				}
 			}
 		}
 	}
 	if unreadable != nil { // it determines the exit status, also if an expectation failed
-		return &ui.ExitError{Code: report.ExitStatus(unreadable), Err: errors.Join(wrong...)}
+		return &ui.ExitError{Code: transcript.ExitStatus(unreadable), Err: errors.Join(wrong...)}
 	}
 	return errors.Join(wrong...)
 }

@@ -9,10 +9,10 @@ import (
 	"strings"
 
 	"raftviz/cluster/disk"
-	"raftviz/cluster/evidence/load"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
-	"raftviz/cmd/raftviz/internal/office"
+	"raftviz/internal/gradebook/office"
+	"raftviz/internal/open/load"
 )
 
 // These are the limits of docs/limits.md. The size of a ZIP includes that of the ZIPs in it.

@@ -11,8 +11,8 @@ import (
 
 	. "raftviz/cluster/command/show"
 	"raftviz/cluster/disk"
+	"raftviz/cluster/explain/trace"
 	"raftviz/cluster/say"
-	"raftviz/cluster/trace"
 	"raftviz/cluster/view"
 	"raftviz/kv"
 )

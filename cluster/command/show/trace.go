@@ -7,8 +7,8 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
+	"raftviz/cluster/explain/trace"
 	"raftviz/cluster/say"
-	"raftviz/cluster/trace"
 )
 
 // columns is the width of a dialog on a small terminal. Text that is not a table is wrapped to it.

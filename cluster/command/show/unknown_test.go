@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	. "raftviz/cluster/command/show"
+	"raftviz/cluster/explain/trace"
 	"raftviz/cluster/say"
-	"raftviz/cluster/trace"
 	"raftviz/cluster/view"
 )
 

@@ -9,7 +9,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/scene"
+	"raftviz/ui/internal/scene"
 )
 
 // This file compares the rows of an answer with each other, and with the header and "check". Each of two sentences can pass

@@ -17,7 +17,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
-	"raftviz/ui/scene"
+	"raftviz/ui/internal/scene"
 )
 
 // This file has the law of a busy Ready. It reads the row and the box from the cells of a whole screen.

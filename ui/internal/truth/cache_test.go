@@ -7,7 +7,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
-	"raftviz/ui/scene"
+	"raftviz/ui/internal/scene"
 )
 
 // One frame keeps its caches while its step, its node, its view and its size change.

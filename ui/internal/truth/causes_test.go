@@ -14,7 +14,7 @@ import (
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "causes", source: []string{"cluster/internal/explain/readycause/"}, steps: 3, speak: askForCauses,
+		name: "causes", source: []string{"cluster/explain/readycause/"}, steps: 3, speak: askForCauses,
 		checks: causeReadyChecks().and(causeCallChecks(), causeAddedChecks(), causeChangeChecks(), causeOriginChecks(), messageFateChecks(), causeReplayChecks(),
 			noReadyChecks(), lackChecks(), commitChecks(), unsentChecks(), moveChecks(), flowChecks(),
 			onlyOfPrograms(causeProgramChecks()),
@@ -24,7 +24,7 @@ func init() {
 				"its beginning is not in the steps that are kept", "%v for %d requests", "%d requests",
 				"%v runs in another process, so its calls into raft are not known here")),
 	}, &speaker{
-		name: "causes in stacks", source: []string{"cluster/internal/explain/stack/"}, steps: 2, checks: stackChecks(),
+		name: "causes in stacks", source: []string{"cluster/explain/stack/"}, steps: 2, checks: stackChecks(),
 		speak: func(m *moment) { m.ask(topic{asked: "stack"}) },
 	})
 }

@@ -13,12 +13,12 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
-	diskview "raftviz/ui/views/disk"
+	diskview "raftviz/ui/internal/views/disk"
 )
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "ready: disk", source: []string{"ui/views/disk/"}, steps: 2, speak: speakDisk,
+		name: "ready: disk", source: []string{"ui/internal/views/disk/"}, steps: 2, speak: speakDisk,
 		checks: diskFileChecks().and(diskRecoveryChecks(), diskSnapshotChecks()),
 	})
 }

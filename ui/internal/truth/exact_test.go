@@ -19,7 +19,7 @@ import (
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "exact Ready", source: []string{"cluster/internal/explain/exact/"}, steps: 6, speak: speakOfExactReadies,
+		name: "exact Ready", source: []string{"cluster/explain/exact/"}, steps: 6, speak: speakOfExactReadies,
 		checks: exactStateChecks().and(exactListChecks(), exactSnapshotChecks(), exactRequestChecks(), exactAnswerChecks(), exactThreadChecks(), exactTitleChecks(),
 			wording("folded", "(zeros hidden)", "the Data, decoded", ", ", " ", "to save", "to send", "to deliver afterwards", "the state machine's content"),
 			elsewhere("not in the recording", "unknown until it is taken", "unknown", "only partly known", "and the rest")),

@@ -6,7 +6,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/trace"
+	"raftviz/cluster/explain/trace"
 	"raftviz/cluster/view"
 )
 

@@ -9,7 +9,7 @@ import (
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
-	"raftviz/ui/glossary"
+	"raftviz/ui/internal/glossary"
 )
 
 // This file compares what the glossary says about the fields of a Ready that come together with the Readies of runs.

@@ -12,7 +12,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/scene"
+	"raftviz/ui/internal/scene"
 )
 
 // This file checks the numbers and signs that belong to no text of the catalogue. It draws whole screens, and reads each

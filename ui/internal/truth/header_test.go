@@ -8,12 +8,12 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/scene"
+	"raftviz/ui/internal/scene"
 )
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "header", source: []string{"ui/scene/header.go", "ui/scene/trouble.go", "ui/scene/small.go"}, steps: 3, speak: drawHeaders,
+		name: "header", source: []string{"ui/internal/scene/header.go", "ui/internal/scene/trouble.go", "ui/internal/scene/small.go"}, steps: 3, speak: drawHeaders,
 		checks: headerFactChecks().and(wording("! new puts may not commit"), headerSafetyChecks(), headerTroubleChecks()),
 	})
 }

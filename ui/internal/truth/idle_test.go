@@ -11,9 +11,9 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/pane/ticksummary"
-	"raftviz/ui/internal/screen/subject"
-	"raftviz/ui/views/ready"
+	"raftviz/ui/internal/caption/subject"
+	"raftviz/ui/internal/caption/ticksummary"
+	"raftviz/ui/internal/views/ready"
 )
 
 // This file has the checks of the texts that stand for idle heartbeats.

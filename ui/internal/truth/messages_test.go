@@ -10,13 +10,13 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/views/messages"
 	"raftviz/ui/paint"
-	"raftviz/ui/views/messages"
 )
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "ready: messages", source: []string{"ui/views/messages/", "ui/internal/pane/traffic/"}, steps: 2, speak: speakMessages,
+		name: "ready: messages", source: []string{"ui/internal/views/messages/", "ui/internal/pane/traffic/"}, steps: 2, speak: speakMessages,
 		checks: messageListChecks().and(messageMeaningChecks(), messageRequestChecks(), messageVoteChecks(), messageOutlookChecks(), linkFaultChecks(),
 			clientChecks(), clientFateChecks(), wireChecks()),
 	})

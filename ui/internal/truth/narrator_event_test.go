@@ -8,7 +8,7 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
-	"raftviz/ui/story"
+	"raftviz/ui/internal/caption/story"
 )
 
 // toldEvent is the topic of a sentence of story.Event.

@@ -9,7 +9,7 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
-	"raftviz/ui/story"
+	"raftviz/ui/internal/caption/story"
 )
 
 // This file checks the captions of Readies, and what "next" says if it finds none.

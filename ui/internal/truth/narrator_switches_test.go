@@ -10,7 +10,7 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
-	"raftviz/ui/internal/screen/membernews"
+	"raftviz/ui/internal/caption/membernews"
 )
 
 // This file judges what is said about a membership change that takes effect. It reads each node's configuration from raft's

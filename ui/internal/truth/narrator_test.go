@@ -10,14 +10,14 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/kv"
-	"raftviz/ui/story"
+	"raftviz/ui/internal/caption/story"
 )
 
 // The narrator is cheap, and many of its sentences last only a few steps. So one speaker checks its facts at many steps,
 // and a second one tries its predictions at a few. A sentence that has both has a check in both tables.
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "narrator", source: []string{"ui/story/", "ui/internal/screen/membernews/"}, steps: 60, speak: func(m *moment) { narrate(m); captionReady(m); tellEvents(m); tellSwitches(m) },
+		name: "narrator", source: []string{"ui/internal/caption/story/", "ui/internal/caption/membernews/"}, steps: 60, speak: func(m *moment) { narrate(m); captionReady(m); tellEvents(m); tellSwitches(m) },
 		checks: narratorElectionChecks().and(onlyOfPrograms(narratorProgramChecks()), wording("%s.", "%s %s"), narratorVoteChecks(), narratorPutChecks(), narratorPendingPutChecks(), narratorMemberChecks(),
 			narratorFaultChecks(), narratorCrashChecks(), narratorHeadlineChecks(), narratorLinkChecks(), narratorHeartbeatChecks(), narratorSnapshotChecks(), narratorCatchUpChecks(), narratorThreadChecks(), captionChecks(),
 			narratorSwitchChecks(), narratorReadChecks(), toldMessageChecks(), toldNodeChecks(), toldStepChecks()),

@@ -6,19 +6,19 @@ import (
 	"strings"
 
 	"raftviz/cluster/view"
-	"raftviz/ui/filter"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/views/events"
-	"raftviz/ui/views/timeline"
+	"raftviz/ui/internal/filter"
+	"raftviz/ui/internal/views/events"
+	"raftviz/ui/internal/views/timeline"
 )
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "pane of the events", source: []string{"ui/views/events/"}, steps: paneSteps, speak: speakOfEventList,
+		name: "pane of the events", source: []string{"ui/internal/views/events/"}, steps: paneSteps, speak: speakOfEventList,
 		checks: eventListChecks().and(wording("events", "step", "tick", "'s ", ", ", "%s and %s go to a match", "(key %s unfolds) ")),
 	}, &speaker{
-		name: "pane of the timeline", source: []string{"ui/views/timeline/"}, steps: paneSteps, speak: speakOfTimeline,
+		name: "pane of the timeline", source: []string{"ui/internal/views/timeline/"}, steps: paneSteps, speak: speakOfTimeline,
 		checks: timelineChecks().and(wording("%d more"), elsewhere("step ", " of %d")),
 	})
 }

@@ -12,12 +12,12 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/inspect"
+	"raftviz/ui/internal/inspect"
 )
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "pane of the inspector", source: []string{"ui/inspect/", "ui/summary/"}, steps: paneSteps, speak: speakOfItems,
+		name: "pane of the inspector", source: []string{"ui/internal/inspect/", "ui/internal/summary/"}, steps: paneSteps, speak: speakOfItems,
 		checks: inspectedItemChecks().and(wording("tick %d", "raft's counters, before and after", "%d → %d", "%d (randomized)"), inspectedEntryChecks(), inspectedStepChecks(), inspectedFileChecks(), inspectedFateChecks(), operationReasonChecks(),
 			inspectorRunChecks(), inspectedAnswerChecks(), elsewhere("asked in step %d, at index %d"),
 			wording(" ", ", ", " · ", "#%d", "%s (%s)", "%s of %v", "%s.", "%s: %s", "%v, %s", "%v %s", "HardState", "Snapshot %s", "WAL record %d", "a stage",

@@ -11,12 +11,12 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/views/logs"
+	"raftviz/ui/internal/views/logs"
 )
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "pane of the logs", source: []string{"ui/views/logs/"}, steps: paneSteps, speak: speakOfLogs,
+		name: "pane of the logs", source: []string{"ui/internal/views/logs/"}, steps: paneSteps, speak: speakOfLogs,
 		checks: logSignChecks().and(logNoteChecks(), logEntryChecks(), logConflictChecks(), logPlaceChecks(), logRunChecks(),
 			wording("logs", ", ", ", but %s", "commit", "applied", "disk", "snapshot", "content"),
 			elsewhere("its entries are unknown", "unknown", "is committed", "≠ first difference",

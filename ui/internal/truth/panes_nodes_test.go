@@ -11,17 +11,17 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/nodestate"
-	nodespane "raftviz/ui/views/cluster"
+	"raftviz/ui/internal/views/noderow"
 )
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "pane of the nodes", source: []string{"ui/views/cluster/", "ui/internal/pane/nodestate/"}, steps: paneSteps,
+		name: "pane of the nodes", source: []string{"ui/internal/views/noderow/", "ui/internal/pane/nodestate/"}, steps: paneSteps,
 		speak: func(m *moment) {
-			m.drawPane(topic{asked: "nodes"}, m.paneFrame(1), 240, 72, nodespane.Draw)
+			m.drawPane(topic{asked: "nodes"}, m.paneFrame(1), 240, 72, noderow.Draw)
 			f := m.paneFrame(m.v.Nodes[m.at%len(m.v.Nodes)].ID)
 			f.Pinned = m.at%2 == 0
-			m.drawPane(topic{asked: "nodes"}, f, 80+m.at%3*20, 8+m.at%20, nodespane.Draw)
+			m.drawPane(topic{asked: "nodes"}, f, 80+m.at%3*20, 8+m.at%20, noderow.Draw)
 			if members := nodestate.MembersOf(f); members.Matter() {
 				m.drawPane(topic{asked: "members"}, f, 80+m.at%3*80, 1, func(_ *frame.Frame, c grid.Canvas) { members.Draw(c) })
 			}

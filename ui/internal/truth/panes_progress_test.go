@@ -11,12 +11,12 @@ import (
 
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/views/progress"
+	"raftviz/ui/internal/views/progress"
 )
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "pane of the progress", source: []string{"ui/views/progress/"}, steps: paneSteps, speak: speakOfProgress,
+		name: "pane of the progress", source: []string{"ui/internal/views/progress/"}, steps: paneSteps, speak: speakOfProgress,
 		checks: progressHeadChecks().and(elsewhere(", committed"), progressRowChecks(), progressPauseChecks(), progressQuorumChecks(), configPaneChecks(), obstacleChecks(), waitingReadChecks(),
 			wording("progress", "member", "state", "active", "inflight", "node", "role", "term", "vote", "leader", "last", "commit", ": ", "; ",
 				"for ", "majority", ", ", "to commit", "committed", "on all nodes:", "on %s:", "held back", "nobody",

@@ -11,12 +11,12 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/kv"
 	"raftviz/ui/frame"
-	"raftviz/ui/views/store"
+	"raftviz/ui/internal/views/store"
 )
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "pane of the stores", source: []string{"ui/views/store/"}, steps: paneSteps, speak: speakOfStores,
+		name: "pane of the stores", source: []string{"ui/internal/views/store/"}, steps: paneSteps, speak: speakOfStores,
 		checks: storePaneChecks().and(operationRowChecks(), operationReasonChecks(), verdictChecks(), disputeChecks(), onlyOfPrograms(comparedProgramChecks()),
 			wording("stores", "key", "applied", "operations", "request", "on", "step", "outcome", "took", " more", ", ", ": ", "; "),
 			elsewhere("linearizability: not checked, because other processes have clients too", "not checked"),

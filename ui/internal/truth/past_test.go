@@ -15,7 +15,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
-	"raftviz/ui/scene"
+	"raftviz/ui/internal/scene"
 )
 
 // This file compares an earlier step of a run with the end of a run that has stopped there.

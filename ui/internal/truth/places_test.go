@@ -10,14 +10,14 @@ import (
 
 	"raftviz/cluster/record"
 	"raftviz/cluster/view"
-	"raftviz/ui/internal/pane/entrytable"
+	"raftviz/ui/internal/views/entrytable"
 )
 
 // A test of package readycause compares a step's places and waiting reads with raft. These checks rely on it.
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "places of the entries", source: []string{"ui/internal/pane/entrytable/"}, steps: paneSteps, speak: speakOfPlaces,
+		name: "places of the entries", source: []string{"ui/internal/views/entrytable/"}, steps: paneSteps, speak: speakOfPlaces,
 		checks: placesInMemoryChecks().and(placesOnDiskChecks(), wording(", ", "░ snapshot", "✗ replaced"),
 			elsewhere("The places of this node's entries are unknown.")),
 	})

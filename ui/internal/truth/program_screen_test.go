@@ -11,7 +11,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/views/ready"
+	"raftviz/ui/internal/views/ready"
 )
 
 // This file has what the screen says only about a lab of processes.

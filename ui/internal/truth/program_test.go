@@ -13,11 +13,11 @@ import (
 	"time"
 
 	"raftviz/cluster/command"
-	"raftviz/cluster/debug"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/program"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
+	"raftviz/internal/debug"
 )
 
 // This file judges the sentences about a lab whose nodes are processes of the small node. Three things differ:

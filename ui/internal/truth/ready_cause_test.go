@@ -9,7 +9,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/ringlayout"
-	"raftviz/ui/views/ready"
+	"raftviz/ui/internal/views/ready"
 )
 
 // This file judges the title of a Ready with numbers: its cause, with the values of that message.
@@ -21,7 +21,7 @@ var causeTexts = []string{" waits", "%v from %v", "cause: %s", "last cause: %s",
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "ready: cause", source: []string{"ui/views/ready/cause.go"}, steps: 2, speak: speakOfCause, checks: readyCauseChecks(),
+		name: "ready: cause", source: []string{"ui/internal/views/ready/cause.go"}, steps: 2, speak: speakOfCause, checks: readyCauseChecks(),
 	})
 }
 

@@ -14,12 +14,12 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/code/nodecode"
-	"raftviz/ui/views/ready"
+	"raftviz/ui/internal/views/ready"
 )
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "ready: stages", source: []string{"ui/views/ready/"}, steps: 2, speak: speakReady,
+		name: "ready: stages", source: []string{"ui/internal/views/ready/"}, steps: 2, speak: speakReady,
 		checks: readyTitleChecks().and(onlyOfPrograms(codeProgramChecks()), readyFieldChecks(), readyMessageChecks(), readyOutcomeChecks(), readyRemainsChecks(), readyAppliedChecks(), readyCrashChecks(), readyOutlineChecks(), readySnapshotChecks(),
 			stagePlanChecks(), stageSaveChecks(), stagePastChecks(), stageSkipChecks(), stagePurposeChecks(), laneStageChecks(), lanePaneChecks(), codeChecks(),
 			exactMarkChecks(), readyClientChecks(), wording(causeTexts...), wording("where entries are", "explain"), inLessons(

@@ -18,7 +18,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/pane/readytable"
+	"raftviz/ui/internal/views/readytable"
 )
 
 // This file checks the table of Readies, and the Readies in JSON. Both read the Ready that a step has taken. The judge reads

@@ -9,7 +9,7 @@ import (
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/pane/ringview"
+	"raftviz/ui/internal/views/ringview"
 )
 
 // TestANodeIsCutOffIfItCanServeNoPut reads the tags, and tries a put at each node on a branch.

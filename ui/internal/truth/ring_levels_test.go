@@ -12,7 +12,7 @@ import (
 
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/pane/ticksummary"
+	"raftviz/ui/internal/caption/ticksummary"
 )
 
 // This file reads the numbers, the rising timers, "not saved" and the plain words.

@@ -11,7 +11,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/ringlayout"
-	"raftviz/ui/internal/pane/ringview"
+	"raftviz/ui/internal/views/ringview"
 )
 
 // This file reads the boxes of the ring, and the notes about its nodes.

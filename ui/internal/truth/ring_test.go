@@ -11,17 +11,17 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/caption/ticksummary"
 	"raftviz/ui/internal/pane/ringlayout"
-	"raftviz/ui/internal/pane/ringview"
-	"raftviz/ui/internal/pane/ticksummary"
-	"raftviz/ui/scene"
+	"raftviz/ui/internal/scene"
+	"raftviz/ui/internal/views/ringview"
 	"raftviz/walkthrough"
 )
 
 // This file judges the ring. It has few sentences, so the judge reads the whole picture: see ringPicture.faults.
 
 func init() {
-	speakers = append(speakers, &speaker{name: "ring", source: []string{"ui/internal/pane/ringview/"}, steps: paneSteps, speak: speakRing, checks: ringChecks()})
+	speakers = append(speakers, &speaker{name: "ring", source: []string{"ui/internal/views/ringview/"}, steps: paneSteps, speak: speakRing, checks: ringChecks()})
 }
 
 // ringScreens are the five sizes of the law.

@@ -15,7 +15,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
-	"raftviz/ui/summary"
+	"raftviz/ui/internal/summary"
 )
 
 // run is a lab and the commands that have made it.

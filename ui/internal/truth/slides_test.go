@@ -13,8 +13,8 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/pane/faultrow"
-	"raftviz/ui/internal/pane/ringview"
+	"raftviz/ui/internal/views/faultrow"
+	"raftviz/ui/internal/views/ringview"
 	"raftviz/walkthrough"
 )
 
@@ -23,7 +23,7 @@ import (
 func init() {
 	ofLinks := linkFaultChecks()
 	speakers = append(speakers, &speaker{
-		name: "row of faults", source: []string{"ui/internal/pane/faultrow/"}, steps: paneSteps,
+		name: "row of faults", source: []string{"ui/internal/views/faultrow/"}, steps: paneSteps,
 		speak: func(m *moment) { m.drawPane(topic{asked: "faults"}, m.markedFrame("node"), 600, 1, faultrow.Draw) },
 		checks: checks{
 			"partition": fact(hasTrueWalls), "cut %v→%v": ofLinks["cut %v→%v"], "cut %v↔%v": ofLinks["cut %v↔%v"],

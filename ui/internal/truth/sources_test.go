@@ -14,29 +14,29 @@ import (
 
 // exempt has the packages whose texts no speaker lists, by the reason. A final "/..." includes the packages below.
 var exempt = map[string][]string{
-	"real etcd is the judge: see docs/open-reference.md": {"cluster/evidence/...", "cluster/internal/etcd/repair", "ui/views/report"},
+	"real etcd is the judge: see docs/open-reference.md": {"internal/open/...", "cluster/repair"},
 	"generated loops and programs are the judge": {
-		"cluster/debug/...", "cluster/program/...", "cluster/userloop/...", "cluster/internal/debuggee", "cluster/internal/debuggee/agreement", "cluster/internal/debuggee/linetext", "cluster/explore/internal/programsearch",
-		"cluster/internal/explain/harmstory", "ui/internal/code/differences", "ui/internal/pane/walkpane",
+		"internal/debug/...", "cluster/program/...", "cluster/userloop/...", "cluster/debuggee", "cluster/internal/agreement", "cluster/internal/linetext", "cluster/explore/internal/programsearch",
+		"cluster/explain/harmstory", "ui/internal/code/differences", "ui/internal/views/walkpane",
 	},
 	"the texts report the verdict of a check or a search, which has its own tests": {
-		"cluster/safety", "cluster/internal/lab/contract", "cluster/internal/model/proof", "cluster/internal/model/givenlogs", "cluster/explore",
-		"cluster/internal/input/stoppoint", "cluster/explore/internal/engine", "cluster/script", "cluster/grade/...", "cluster/internal/explain/seeds", "cluster/internal/explain/totals",
+		"cluster/safety", "cluster/internal/contract", "cluster/internal/proof", "cluster/internal/givenlogs", "cluster/explore",
+		"cluster/internal/stoppoint", "cluster/explore/internal/engine", "cluster/script", "cluster/grade/...", "cluster/explain/seeds",
 	},
-	"the texts are about live clusters":           {"cluster/live", "cluster/watch", "cluster/internal/explain/flood"},
-	"the texts never reach the screen":            {"cluster/internal/model/availability"},
-	"the texts explain raft, and not one cluster": {"cluster/record", "cluster/rule", "ui/glossary", "ui/internal/pane/signs", "ui/internal/code/raftexample"},
+	"the texts are about live clusters":           {"internal/live", "internal/live/watch", "cluster/explain/flood"},
+	"the texts never reach the screen":            {"cluster/explain/availability"},
+	"the texts explain raft, and not one cluster": {"cluster/record", "cluster/rule", "ui/internal/glossary", "ui/internal/pane/signs", "ui/internal/code/raftexample"},
 	"the texts are about commands, settings and files": {
-		"cmd/...", "cluster/condition", "cluster/disk", "cluster/internal/lab/setting", "cluster/internal/input/condspelling", "cluster/internal/input/pin", "cluster/internal/input/userfile", "cluster/internal/lab/steplog",
-		"ui", "ui/config", "ui/filter", "ui/internal/screen/cmdrunner", "ui/internal/screen/dialog", "ui/internal/screen/link", "ui/internal/screen/rescued", "ui/internal/pictures",
+		"cmd/...", "cluster/condition", "cluster/disk", "cluster/internal/setting", "cluster/internal/pin", "cluster/userfile", "cluster/internal/steplog",
+		"internal/draft", "internal/loopcheck", "internal/gradebook/...", "ui/config", "ui/internal/filter", "ui/screen/cmdrunner", "ui/internal/dialog", "ui/internal/link", "ui/screen/rescued", "ui/pictures",
 	},
 	"the texts are about lessons and classes": {
-		"classroom", "walkthrough", "ui/views/lesson", "ui/internal/teach/class", "ui/internal/teach/classfile", "ui/internal/teach/handin", "ui/internal/teach/lessons", "ui/internal/teach/speakernotes", "ui/internal/teach/lessonstate",
+		"internal/class/sshserver", "walkthrough", "ui/lessons/lessonview", "internal/class", "internal/class/classfile", "internal/class/handin", "ui/lessons", "ui/internal/speakernotes", "ui/lessons/lessonstate",
 	},
 	"the texts are names of panes, roles and states, which the speakers of the panes print": {"ui/frame", "ui/paint"},
-	"readytable_test.go reads the whole table of each run":                                  {"cluster/internal/explain/readylist", "ui/internal/pane/readytable"},
-	"busy_test.go and the ring's judge read its texts from the cells of the screen":         {"cluster/internal/explain/notation"},
-	"the laws of the screen try its keys and menus":                                         {"ui/internal/screen"},
+	"readytable_test.go reads the whole table of each run":                                  {"cluster/explain/readylist", "ui/internal/views/readytable"},
+	"busy_test.go and the ring's judge read its texts from the cells of the screen":         {"cluster/explain/notation"},
+	"the laws of the screen try its keys and menus":                                         {"ui/screen"},
 }
 
 func readTexts(t *testing.T) map[string]*texts.Text {

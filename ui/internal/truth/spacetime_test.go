@@ -13,12 +13,12 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/views/spacetime"
+	"raftviz/ui/internal/views/spacetime"
 )
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "ready: space-time", source: []string{"ui/views/spacetime/"}, steps: 2, speak: speakSpaceTime,
+		name: "ready: space-time", source: []string{"ui/internal/views/spacetime/"}, steps: 2, speak: speakSpaceTime,
 		checks: spaceTimeMarkChecks().and(spaceTimePanelChecks()),
 	})
 }

@@ -5,13 +5,13 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
-	"raftviz/ui/internal/screen/subject"
+	"raftviz/ui/internal/caption/subject"
 )
 
 // This file checks the sentences that a caption adds to those of the narrator and of the ticks.
 
 func init() {
-	speakers = append(speakers, &speaker{name: "captions", source: []string{"ui/internal/screen/subject/"}, steps: 10, speak: speakCaptions, checks: subjectChecks()})
+	speakers = append(speakers, &speaker{name: "captions", source: []string{"ui/internal/caption/subject/"}, steps: 10, speak: speakCaptions, checks: subjectChecks()})
 }
 
 // speakCaptions tells the step as the result of its own command, of "step" and of "next". The first node is pinned.

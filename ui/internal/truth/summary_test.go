@@ -9,9 +9,9 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/command"
-	"raftviz/cluster/report"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
+	"raftviz/cluster/transcript"
 	"raftviz/cluster/view"
 )
 
@@ -22,7 +22,7 @@ func init() {
 		&speaker{name: "trace of a joint change", source: []string{"cluster/command/joint.go"}, steps: 2, speak: askTraceOfChange, checks: checks{
 			`%v is still in the joint configuration, and raft has missed the moment to leave it; "leave-joint" leaves it`: prediction(staysJoint),
 		}},
-		&speaker{name: "summary", source: []string{"cluster/report/commands.go"}, steps: 1, speak: askSummary, checks: summaryChecks()},
+		&speaker{name: "summary", source: []string{"cluster/transcript/commands.go"}, steps: 1, speak: askSummary, checks: summaryChecks()},
 	)
 }
 
@@ -53,7 +53,7 @@ func askSummary(m *moment) {
 	b := m.branch()
 	m.listen(topic{asked: "the summary of run", more: b}, func() {
 		plain := func(_ view.Weight, text string) string { return text }
-		_ = report.Run(context.Background(), &script.Script{}, b.session, io.Discard, report.Commands(plain)) // fails after a violation
+		_ = transcript.Run(context.Background(), &script.Script{}, b.session, io.Discard, transcript.Commands(plain)) // fails after a violation
 	})
 }
 

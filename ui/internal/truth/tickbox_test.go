@@ -9,15 +9,15 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/pane/tickbox"
-	"raftviz/ui/internal/pane/ticksummary"
+	"raftviz/ui/internal/caption/ticksummary"
 	"raftviz/ui/internal/truth/texts"
+	"raftviz/ui/internal/views/tickbox"
 )
 
 // This file checks the title, the chart and the Readies in the box of a tick. ticks_test.go has the words in its rows.
 
 func init() {
-	speakers = append(speakers, &speaker{name: "ticks, the box", source: []string{"ui/internal/pane/tickbox/"}, steps: 10, speak: drawTickBox, checks: tickBoxChecks()})
+	speakers = append(speakers, &speaker{name: "ticks, the box", source: []string{"ui/internal/views/tickbox/"}, steps: 10, speak: drawTickBox, checks: tickBoxChecks()})
 }
 
 // drawnBox is the topic of a text in the box.

@@ -9,14 +9,14 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
-	"raftviz/ui/internal/pane/ticksummary"
+	"raftviz/ui/internal/caption/ticksummary"
 )
 
 // This file has the checks of the captions of a tick. They read the steps of the tick, and never its summary.
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "ticks", source: []string{"ui/internal/pane/ticksummary/"}, steps: 30, speak: speakTick,
+		name: "ticks", source: []string{"ui/internal/caption/ticksummary/"}, steps: 30, speak: speakTick,
 		checks: tickTimeoutChecks().and(tickElectionChecks(), tickLogChecks(), tickRoutineChecks(), tickWaitChecks(), tickRowChecks(), tickTimerChecks(), tickLeaderChecks(), tickLateChecks(),
 			tickLifeChecks(), tickRefusalChecks(), tickQuorumChecks(), noCampaignChecks(), speedRowChecks(), speedCaptionChecks()),
 	})

@@ -8,15 +8,15 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/command/show"
+	"raftviz/cluster/explain/trace"
 	"raftviz/cluster/say"
-	"raftviz/cluster/trace"
 	"raftviz/cluster/view"
 	"raftviz/kv"
 )
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "trace", source: []string{"cluster/trace/", "cluster/command/show/trace.go"}, steps: 4, speak: speakTrace,
+		name: "trace", source: []string{"cluster/explain/trace/", "cluster/command/show/trace.go"}, steps: 4, speak: speakTrace,
 		checks: traceClientChecks().and(traceRouteChecks(), traceLogChecks(), tracePutOutcomeChecks(), traceTableChecks(),
 			traceReadChecks(), traceLaterReadChecks(), traceReadOutcomeChecks(), traceQueueChecks(), traceDroppedChecks(), traceTimeChecks(), obstacleChecks(), onlyOfPrograms(traceProgramChecks())),
 	})

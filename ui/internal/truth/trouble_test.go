@@ -7,15 +7,15 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/explain/why"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
-	"raftviz/cluster/why"
 )
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "why, the cause", source: []string{"cluster/internal/explain/whycause/"}, steps: 3, speak: askForTrouble,
+		name: "why, the cause", source: []string{"cluster/explain/whycause/"}, steps: 3, speak: askForTrouble,
 		checks: troubleFaultChecks().and(troubleMessageChecks(), troubleMemberChecks(), troubleChangeChecks(), troubleTermChecks(),
 			troublePastChecks(), troubleClusterChecks(), troubleLeadChecks(), troubleConditionChecks(), troubleStartChecks(), troubleHarmChecks(),
 			troubleReplayChecks(), wording("%s; %s", ", ", "; ")),

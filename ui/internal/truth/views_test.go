@@ -12,8 +12,8 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/scene"
 	"raftviz/ui/lang"
-	"raftviz/ui/scene"
 )
 
 // This file has the laws of views 3 to 9.

@@ -4,17 +4,17 @@ import (
 	"fmt"
 	"slices"
 
+	"raftviz/cluster/explain/why"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
-	"raftviz/cluster/why"
 )
 
 func init() {
 	speakers = append(speakers, &speaker{
 		name: "why", steps: 3, speak: askWhy,
 		source: []string{
-			"cluster/why/", "cluster/view/obstacle.go", "cluster/session/trial.go", "cluster/internal/explain/forecast/",
-			"cluster/internal/model/nodefacts/", "cluster/internal/explain/whyanswer/",
+			"cluster/explain/why/", "cluster/view/obstacle.go", "cluster/session/trial.go", "cluster/explain/forecast/",
+			"cluster/internal/nodefacts/", "cluster/explain/whycause/",
 		},
 		checks: unlessQuoted(obstacleChecks()).and(
 			whyLeaderChecks(), whyThreatChecks(), whyProspectChecks(), whySupportChecks(), whyTroubleChecks(), forecastChecks(), trialChecks(),

@@ -10,7 +10,7 @@ import (
 	"github.com/expr-lang/expr/parser"
 
 	"raftviz/cluster/condition"
-	"raftviz/cluster/internal/input/condsyntax"
+	"raftviz/cluster/internal/condsyntax"
 	"raftviz/cluster/view"
 )
 

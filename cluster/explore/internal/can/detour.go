@@ -10,7 +10,7 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/condition"
 	"raftviz/cluster/explore/internal/engine"
-	"raftviz/cluster/internal/model/proof"
+	"raftviz/cluster/internal/proof"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -10,9 +10,9 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/condition"
 	"raftviz/cluster/explore/internal/engine"
-	"raftviz/cluster/internal/model/givenlogs"
+	"raftviz/cluster/internal/givenlogs"
+	"raftviz/cluster/internal/random"
 	"raftviz/cluster/labtest"
-	"raftviz/cluster/random"
 	"raftviz/cluster/view"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"raftviz/cluster/explore/internal/engine"
-	"raftviz/cluster/random"
+	"raftviz/cluster/internal/random"
 	"raftviz/cluster/view"
 )
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"raftviz/cluster"
-	"raftviz/cluster/random"
+	"raftviz/cluster/internal/random"
 	"raftviz/cluster/view"
 )
 

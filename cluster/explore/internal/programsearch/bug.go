@@ -8,9 +8,9 @@ import (
 	"sync"
 
 	"raftviz/cluster"
+	"raftviz/cluster/explain/harmstory"
 	"raftviz/cluster/explore/internal/engine"
-	"raftviz/cluster/internal/explain/harmstory"
-	"raftviz/cluster/random"
+	"raftviz/cluster/internal/random"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -5,9 +5,9 @@ import (
 	"fmt"
 
 	"raftviz/cluster"
-	"raftviz/cluster/internal/debuggee/agreement"
-	"raftviz/cluster/internal/explain/whycause"
-	"raftviz/cluster/internal/model/nodefacts"
+	"raftviz/cluster/explain/whycause"
+	"raftviz/cluster/internal/agreement"
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

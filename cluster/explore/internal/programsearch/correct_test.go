@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"testing"
 
+	"raftviz/cluster/debuggee"
+	"raftviz/cluster/debuggee/wire"
 	"raftviz/cluster/explore/internal/engine"
-	"raftviz/cluster/internal/debuggee"
-	"raftviz/cluster/internal/debuggee/wire"
 	"raftviz/cluster/labtest"
 )
 

@@ -13,9 +13,9 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/debuggee"
-	"raftviz/cluster/internal/debuggee/wire"
-	"raftviz/cluster/internal/model/nodefacts"
+	"raftviz/cluster/debuggee"
+	"raftviz/cluster/debuggee/wire"
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

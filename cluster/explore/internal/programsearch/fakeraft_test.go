@@ -10,7 +10,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 	"go.etcd.io/etcd/raft/v3/tracker"
 
-	"raftviz/cluster/internal/debuggee/wire"
+	"raftviz/cluster/debuggee/wire"
 	"raftviz/cluster/say"
 )
 

@@ -7,8 +7,8 @@ import (
 	"slices"
 
 	"raftviz/cluster"
+	"raftviz/cluster/explain/harmstory"
 	"raftviz/cluster/explore/internal/engine"
-	"raftviz/cluster/internal/explain/harmstory"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -6,9 +6,9 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/debuggee"
+	"raftviz/cluster/debuggee/wire"
 	"raftviz/cluster/explore/internal/engine"
-	"raftviz/cluster/internal/debuggee"
-	"raftviz/cluster/internal/debuggee/wire"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

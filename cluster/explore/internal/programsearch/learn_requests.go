@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"slices"
 
+	"raftviz/cluster/debuggee"
+	"raftviz/cluster/debuggee/wire"
 	"raftviz/cluster/explore/internal/engine"
-	"raftviz/cluster/internal/debuggee"
-	"raftviz/cluster/internal/debuggee/agreement"
-	"raftviz/cluster/internal/debuggee/wire"
+	"raftviz/cluster/internal/agreement"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -3,9 +3,9 @@ package programsearch
 import (
 	"slices"
 
+	"raftviz/cluster/debuggee"
+	"raftviz/cluster/explain/harmstory"
 	"raftviz/cluster/explore/internal/engine"
-	"raftviz/cluster/internal/debuggee"
-	"raftviz/cluster/internal/explain/harmstory"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"raftviz/cluster/internal/debuggee"
+	"raftviz/cluster/debuggee"
 	"raftviz/cluster/say"
 )
 

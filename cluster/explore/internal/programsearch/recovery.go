@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"raftviz/cluster"
+	"raftviz/cluster/explain/whycause"
 	"raftviz/cluster/explore/internal/engine"
-	"raftviz/cluster/internal/explain/whycause"
-	"raftviz/cluster/internal/model/nodefacts"
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

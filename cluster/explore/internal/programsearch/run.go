@@ -7,9 +7,9 @@ import (
 	"slices"
 
 	"raftviz/cluster"
+	"raftviz/cluster/debuggee"
 	"raftviz/cluster/explore/internal/engine"
-	"raftviz/cluster/internal/debuggee"
-	"raftviz/cluster/random"
+	"raftviz/cluster/internal/random"
 	"raftviz/cluster/view"
 )
 

@@ -4,8 +4,8 @@ import (
 	"context"
 	"sync"
 
+	"raftviz/cluster/debuggee"
 	"raftviz/cluster/explore/internal/engine"
-	"raftviz/cluster/internal/debuggee"
 	"raftviz/cluster/say"
 )
 

@@ -9,8 +9,8 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/debuggee"
 	"raftviz/cluster/explore/internal/engine"
-	"raftviz/cluster/internal/debuggee"
 	"raftviz/cluster/say"
 )
 

@@ -9,9 +9,9 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/debuggee"
 	"raftviz/cluster/explore/internal/engine"
-	"raftviz/cluster/internal/debuggee"
-	"raftviz/cluster/internal/model/nodefacts"
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/view"
 )
 

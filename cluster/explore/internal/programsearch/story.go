@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
+	"raftviz/cluster/explain/harmstory"
 	"raftviz/cluster/explore/internal/engine"
-	"raftviz/cluster/internal/debuggee/agreement"
-	"raftviz/cluster/internal/explain/harmstory"
+	"raftviz/cluster/internal/agreement"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -4,10 +4,10 @@ import (
 	"maps"
 	"slices"
 
+	"raftviz/cluster/debuggee"
+	"raftviz/cluster/explain/harmstory"
 	"raftviz/cluster/explore/internal/engine"
-	"raftviz/cluster/internal/debuggee"
-	"raftviz/cluster/internal/debuggee/agreement"
-	"raftviz/cluster/internal/explain/harmstory"
+	"raftviz/cluster/internal/agreement"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

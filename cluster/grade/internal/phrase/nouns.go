@@ -5,7 +5,7 @@ import (
 
 	"github.com/expr-lang/expr/ast"
 
-	"raftviz/cluster/internal/input/condsyntax"
+	"raftviz/cluster/internal/condsyntax"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -8,7 +8,7 @@ import (
 	"github.com/expr-lang/expr/ast"
 	"github.com/expr-lang/expr/parser"
 
-	"raftviz/cluster/internal/input/condsyntax"
+	"raftviz/cluster/internal/condsyntax"
 	"raftviz/cluster/say"
 )
 

@@ -9,7 +9,7 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/lab/raftcalls"
+	"raftviz/cluster/internal/raftcalls"
 )
 
 // This file collects raft's stack whenever raft calls its Storage or its Logger. Only a lab with a raftcalls.Trace uses it.

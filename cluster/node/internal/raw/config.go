@@ -3,7 +3,7 @@ package raw
 import (
 	"go.etcd.io/etcd/raft/v3"
 
-	"raftviz/cluster/internal/lab/raftcalls"
+	"raftviz/cluster/internal/raftcalls"
 	"raftviz/cluster/view"
 )
 

@@ -7,9 +7,9 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/debuggee"
-	"raftviz/cluster/internal/debuggee/wire"
-	"raftviz/cluster/internal/lab/raftcalls"
+	"raftviz/cluster/debuggee"
+	"raftviz/cluster/debuggee/wire"
+	"raftviz/cluster/internal/raftcalls"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -7,7 +7,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 	"go.etcd.io/etcd/raft/v3/tracker"
 
-	"raftviz/cluster/internal/lab/raftcalls"
+	"raftviz/cluster/internal/raftcalls"
 	"raftviz/cluster/view"
 )
 

@@ -11,8 +11,8 @@ import (
 	pb "go.etcd.io/raft/v3/raftpb"
 	"go.etcd.io/raft/v3/tracker"
 
-	"raftviz/cluster/internal/etcd/protoconflict"
-	"raftviz/cluster/internal/lab/raftcalls"
+	"raftviz/cluster/internal/protoconflict"
+	"raftviz/cluster/internal/raftcalls"
 	"raftviz/cluster/view"
 )
 

@@ -5,7 +5,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 	pb "go.etcd.io/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/lab/raftcalls"
+	"raftviz/cluster/internal/raftcalls"
 	"raftviz/cluster/view"
 )
 

@@ -13,7 +13,7 @@ import (
 	"sync/atomic"
 	"weak"
 
-	"raftviz/cluster/random"
+	"raftviz/cluster/internal/random"
 	"raftviz/cluster/say"
 )
 

@@ -4,7 +4,7 @@ import (
 	"reflect"
 	"slices"
 
-	"raftviz/cluster/random"
+	"raftviz/cluster/internal/random"
 )
 
 // shuffled is the scheduler for Host.Shuffle. In each turn the goroutines get random priorities, and the first one runs

@@ -12,10 +12,10 @@ import (
 	"testing"
 	"time"
 
-	"raftviz/cluster/debug"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
+	"raftviz/internal/debug"
 )
 
 var (

@@ -14,12 +14,12 @@ import (
 	"time"
 
 	"raftviz/cluster"
-	"raftviz/cluster/debug"
 	"raftviz/cluster/explore"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
+	"raftviz/internal/debug"
 	"raftviz/ui/internal/code/nodecode"
 )
 

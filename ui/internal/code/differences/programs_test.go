@@ -30,7 +30,7 @@ func smallNodeFolder(t *testing.T) string {
 
 // raftexampleFolder returns a module with upstream's source. A further file gives it the lab's thresholds for snapshots.
 func raftexampleFolder(t *testing.T) string {
-	const pinning = root + "cluster/live/upstream"
+	const pinning = root + "internal/live/upstream"
 	dir := t.TempDir()
 	source := must(exec.Command("go", "list", "-C", pinning, "-f", "{{.Dir}}", "go.etcd.io/etcd/v3/contrib/raftexample").Output())
 	for _, file := range append(must(filepath.Glob(strings.TrimSpace(string(source))+"/*.go")), pinning+"/go.mod", pinning+"/go.sum") {

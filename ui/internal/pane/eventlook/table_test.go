@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"raftviz/cluster/view"
-	"raftviz/ui/glossary"
+	"raftviz/ui/internal/glossary"
 	"raftviz/ui/internal/truth/texts"
 	"raftviz/ui/lang"
 )
@@ -33,7 +33,7 @@ func TestEveryKindOfEventIsComplete(t *testing.T) {
 		if int(kind) >= len(looks) || looks[kind].glyph == nil || looks[kind].sign == nil || looks[kind].pace == nil {
 			t.Errorf("event %d %q needs a whole row in ui/internal/pane/eventlook/table.go", kind, kind)
 		} else if _, ok := glossary.Of(TermOf(kind)); !ok {
-			t.Errorf("ui/glossary/terms.go lacks the term %q of the event %q", TermOf(kind), kind)
+			t.Errorf("ui/internal/glossary/terms.go lacks the term %q of the event %q", TermOf(kind), kind)
 		}
 	}
 

@@ -9,7 +9,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
-	"raftviz/ui/internal/pane/ticksummary"
+	"raftviz/ui/internal/caption/ticksummary"
 )
 
 func TestMain(m *testing.M) { labtest.MainInMemory(m) }

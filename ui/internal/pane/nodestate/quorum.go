@@ -7,8 +7,8 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/majority"
 	"raftviz/ui/internal/pane/notate"
-	"raftviz/ui/majority"
 	"raftviz/ui/paint"
 )
 

@@ -5,7 +5,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/pane/ticksummary"
+	"raftviz/ui/internal/caption/ticksummary"
 	"raftviz/ui/paint"
 )
 

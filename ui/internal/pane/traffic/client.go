@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"raftviz/cluster/explain/trace"
 	"raftviz/cluster/say"
-	"raftviz/cluster/trace"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"

@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"raftviz/cluster/view"
-	"raftviz/ui/internal/screen"
-	"raftviz/ui/internal/screen/screentest"
+	"raftviz/ui/screen"
+	"raftviz/ui/screen/screentest"
 )
 
 func TestMain(m *testing.M) { screentest.Run(m) }

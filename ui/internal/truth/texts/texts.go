@@ -17,7 +17,7 @@ import (
 )
 
 // roots has the folders with texts of the interface.
-var roots = []string{"cmd", "ui", "cluster", "walkthrough", "classroom"}
+var roots = []string{"cmd", "ui", "cluster", "walkthrough", "internal"}
 
 // calls has the functions and methods with parameters that are texts of the catalogue, and the
 // positions of these parameters. The test adds functions with parameters of type say.Word.

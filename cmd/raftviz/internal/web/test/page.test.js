@@ -11,7 +11,7 @@ afterEach(() => Promise.all(browser.contexts().map((context) => context.close())
 after(() => browser.close());
 
 const native = (input, ...args) => execFileSync(`${root}/.cache/raftviz`, args, { input, encoding: "utf8", maxBuffer: Infinity });
-const logs = ["alpha", "beta", "gamma"].map((name) => `${root}/cluster/evidence/logs/testdata/json-${name}.log.gz`);
+const logs = ["alpha", "beta", "gamma"].map((name) => `${root}/internal/open/logs/testdata/json-${name}.log.gz`);
 
 test("the download has at most 11 MB, and the lock file names no registry", () => {
   const bytes = fs.readdirSync(`${root}/dist/web`).reduce((sum, name) => sum + fs.statSync(`${root}/dist/web/${name}`).size, 0);
@@ -223,7 +223,7 @@ test("the search of the lesson loop finds the run of the native program", async 
   await shows(page, /opened from a link/);
   await run(page, "explore", /found-1/);
   const [commands] = (await download(page, "save", "found.raft")).split("# end");
-  assert.equal(commands, fs.readFileSync(`${root}/ui/internal/screen/testdata/TestTheSearchOfTheLessonLoop.golden`, "utf8"));
+  assert.equal(commands, fs.readFileSync(`${root}/ui/screen/testdata/TestTheSearchOfTheLessonLoop.golden`, "utf8"));
 });
 
 test("the keys for ticks elect a leader, and go back", async () => {

@@ -11,9 +11,9 @@ import (
 	"runtime/debug"
 
 	"raftviz/cluster/disk"
-	"raftviz/cluster/report"
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
+	"raftviz/cluster/transcript"
 )
 
 func main() {
@@ -25,7 +25,7 @@ func main() {
 		s, err := script.Open(file, nil)
 		check(err)
 		on := session.New("")
-		check(cmp.Or(report.Run(context.Background(), s, on, &output, report.JSON), on.Close()))
+		check(cmp.Or(transcript.Run(context.Background(), s, on, &output, transcript.JSON), on.Close()))
 	}
 	check(disk.CreateOutput("steps.jsonl", output.Bytes()))
 }

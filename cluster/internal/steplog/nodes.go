@@ -1,0 +1,66 @@
+package steplog
+
+import (
+	"cmp"
+	"slices"
+	"unsafe"
+
+	"raftviz/cluster/internal/slab"
+	"raftviz/cluster/view"
+)
+
+// nodesNow returns the nodes for the current step. A node that did not change is the same
+// *view.Node as in the last step.
+func (r *Recorder) nodesNow() []*view.Node {
+	if len(r.changed) == 0 {
+		return r.nodes
+	}
+	nodes := slab.Keep(&r.slabs.nodeLists, r.nodes)
+	for _, n := range r.changed {
+		i, known := slices.BinarySearchFunc(nodes, n.ID, byID)
+		if known {
+			nodes[i] = r.slabs.keepNode(n, nodes[i])
+		} else {
+			nodes = slices.Insert(nodes, i, r.slabs.keepNode(n, nil))
+		}
+	}
+	r.nodes = nodes
+	return nodes
+}
+
+func byID(n *view.Node, id view.NodeID) int { return cmp.Compare(n.ID, id) }
+
+// slabs allocates the values to which recorded steps point.
+type slabs struct {
+	events    slab.Slab[view.Event]
+	nodeLists slab.Slab[*view.Node]
+	nodes     slab.Slab[view.Node]
+	disks     slab.Slab[view.Disk]
+	progress  slab.Slab[view.Progress]
+}
+
+// keepNode returns an immutable copy of n. It shares equal parts with before, the same node in the
+// last step, and returns before if all is equal. before is nil for a new node.
+func (r *slabs) keepNode(n, before *view.Node) *view.Node {
+	kept := *n
+	if before != nil && *n.Disk == *before.Disk {
+		kept.Disk = before.Disk
+	} else {
+		kept.Disk = slab.KeepOne(&r.disks, n.Disk)
+	}
+	if before != nil && slices.Equal(n.Progress, before.Progress) {
+		kept.Progress = before.Progress
+	} else {
+		kept.Progress = slab.Keep(&r.progress, n.Progress)
+	}
+	if before != nil && isIdentical(&kept, before) { // as is a leader after most responses to its heartbeats
+		return before
+	}
+	return slab.KeepOne(&r.nodes, &kept)
+}
+
+// isIdentical reports whether two nodes have the same values and pointers. A Node has a slice, so == does not compile.
+func isIdentical(a, b *view.Node) bool {
+	type memory = [unsafe.Sizeof(view.Node{})]byte
+	return *(*memory)(unsafe.Pointer(a)) == *(*memory)(unsafe.Pointer(b))
+}

@@ -1,0 +1,56 @@
+package class
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"raftviz/walkthrough"
+)
+
+// openHomework returns a student of a hall without a presenter, which offers testdata/week5.md under a name.
+func openHomework(t *testing.T, name string, edits ...string) (c taskClass, folder string) {
+	text, _ := os.ReadFile("../../ui/testdata/week5.md")
+	lesson, err := walkthrough.Parse(name+".md", strings.NewReplacer(edits...).Replace(string(text)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	h, folder := NewHall(1), t.TempDir()
+	h.AcceptHandIns(folder)
+	h.SetHomework([]*walkthrough.Lesson{lesson})
+	return taskClass{t: t, hall: h, student: join(t, h)}, folder
+}
+
+func TestAStudentFindsTheHomeworkAndHandsItIn(t *testing.T) {
+	c, folder := openHomework(t, "week5", "minutes =", "withhold = true\nminutes =")
+	c.student.Shows("with 1 lesson from your teacher")
+	c.tells("solutions handed in as Anna: 0", "hand-in Anna")
+	c.tells("From your teacher", "walk")
+	c.student.Lacks("Your turn")
+	c.student.Press("enter", "L", "down", "enter")
+	c.tells("withholds its solutions", "solution")
+	c.tells("the class withholds", "can leader == 3")
+	c.tells("can", "why leader")
+	c.student.Shows("replays are switched off now")
+	c.student.Lacks("try  ", "ticks, ", "is elected")
+	c.student.Press("esc")
+	c.tells("task 1 is handed in as Anna", "campaign 3", "settle")
+	if _, err := os.Stat(filepath.Join(folder, "anna+week5-task1.raft")); err != nil {
+		t.Error(err)
+	}
+	c.tells("lessons are week5, five-minutes", "walk week6")
+
+	c.student.Enter("walk tour")
+	c.student.Press("L", "up", "enter")
+	c.tells("withholds the solutions of all lessons", "solution")
+}
+
+func TestHomeworkTakesTheNameButNotTheNumberOfALesson(t *testing.T) {
+	c, _ := openHomework(t, "minority")
+	for asked, want := range map[string]*walkthrough.Lesson{"minority": c.hall.homework[0], "12": walkthrough.OwnLesson("en", "minority")} {
+		if c.student.Enter("walk " + asked); c.student.M.Mode().Lesson().Lesson != want {
+			t.Errorf("walk %s shows\n%s", asked, c.student.M.View())
+		}
+	}
+}

@@ -1,0 +1,198 @@
+package class
+
+import (
+	"maps"
+	"slices"
+	"sync"
+
+	"raftviz/ui/lessons/lessonstate"
+)
+
+// ledger owns the votes of a class. A vote belongs to a place and a question. It stands until the student changes it, and it
+// is frozen when the answer is first shown. The bars, the last page and each score are computed from these votes alone.
+//
+// Any goroutine may use it, also one that holds the lock of the hall.
+type ledger struct {
+	mu    sync.Mutex
+	polls map[asked]*poll
+}
+
+// poll has the votes on one question.
+type poll struct {
+	// choices has the votes by the number of their place. None is zero.
+	choices map[int]lessonstate.Choice
+	outcome
+}
+
+// outcome is what the presenter has decided about a poll. It is zero while the poll takes votes.
+type outcome struct {
+	isFrozen bool
+	// counts is set if the question was asked before its answer was shown. Only then is it a part of the scores.
+	counts bool
+	// right is zero until the presenter's lesson has run the question.
+	right lessonstate.Choice
+}
+
+// pollOf returns the poll of a question, which can be a new one. The caller holds l.mu.
+func (l *ledger) pollOf(q asked) *poll {
+	if l.polls[q] == nil {
+		l.polls[q] = &poll{choices: map[int]lessonstate.Choice{}}
+	}
+	return l.polls[q]
+}
+
+// cast sets the vote of a place, and reports false if it is too late. Zero takes the vote back.
+func (l *ledger) cast(q asked, place int, c lessonstate.Choice) (isTaken bool) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	p := l.pollOf(q)
+	if p.isFrozen {
+		return false
+	}
+	delete(p.choices, place)
+	if c != 0 {
+		p.choices[place] = c
+	}
+	return true
+}
+
+// restoreVote and restoreOutcome take over what the files of a class have.
+func (l *ledger) restoreVote(q asked, place int, c lessonstate.Choice) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.pollOf(q).choices[place] = c
+}
+
+func (l *ledger) restoreOutcome(q asked, o outcome) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.pollOf(q).outcome = o
+}
+
+// freeze ends a vote whose answer is shown. wasOpen is set if the class has just had the question. An answer that no student
+// has voted on or can see freezes nothing, so a teacher can look through the lesson before the class.
+func (l *ledger) freeze(q asked, wasOpen, hasAudience bool) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	p := l.pollOf(q)
+	if hasVotes := len(p.choices) > 0; !p.isFrozen && (hasVotes || hasAudience) {
+		p.isFrozen, p.counts = true, hasVotes || wasOpen
+	}
+}
+
+// freezeVoted freezes each question that has votes, if wanted is true for it.
+func (l *ledger) freezeVoted(wanted func(asked) bool) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for q, p := range l.polls {
+		if len(p.choices) > 0 && wanted(q) {
+			p.isFrozen, p.counts = true, true
+		}
+	}
+}
+
+// noteRight gives the frozen polls of a lesson their right answers. done has the results of its steps that have run.
+func (l *ledger) noteRight(lesson string, done []lessonstate.Result) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for step, result := range done {
+		if p := l.polls[asked{lesson, step}]; p != nil && p.isFrozen {
+			p.right = result.Right
+		}
+	}
+}
+
+// merge moves the votes of a place to the one that it is given to. That one keeps its own, which are newer.
+func (l *ledger) merge(from, to int) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for _, p := range l.polls {
+		if p.choices[to] == 0 && p.choices[from] != 0 {
+			p.choices[to] = p.choices[from]
+		}
+		delete(p.choices, from)
+	}
+}
+
+// followEdit gives the polls the numbers of an edited lesson, and drops those whose question has changed.
+func (l *ledger) followEdit(e lessonEdit) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for q, p := range l.polls {
+		for place, c := range p.choices {
+			p.choices[place] = e.findChoice(q, c)
+		}
+		maps.DeleteFunc(p.choices, func(_ int, c lessonstate.Choice) bool { return c == 0 })
+		p.right = e.findChoice(q, p.right)
+	}
+	l.polls = renumber(e, l.polls)
+}
+
+func (l *ledger) isFrozen(q asked) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.polls[q] != nil && l.polls[q].isFrozen
+}
+
+// choicesOn returns the votes on a question, by place.
+func (l *ledger) choicesOn(q asked) map[int]lessonstate.Choice {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return maps.Clone(l.pollOf(q).choices)
+}
+
+// choicesOf returns the votes of a place.
+func (l *ledger) choicesOf(place int) map[asked]lessonstate.Choice {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	choices := map[asked]lessonstate.Choice{}
+	for q, p := range l.polls {
+		if c := p.choices[place]; c != 0 {
+			choices[q] = c
+		}
+	}
+	return choices
+}
+
+// sheetOf returns the votes of a place in a lesson, and the right answers to the questions that count.
+func (l *ledger) sheetOf(place int, lesson string) lessonstate.Sheet {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	s := lessonstate.Sheet{Right: map[int]lessonstate.Choice{}, Answers: map[int]lessonstate.Choice{}}
+	for q, p := range l.polls {
+		if q.Lesson != lesson {
+			continue
+		}
+		if p.choices[place] != 0 {
+			s.Answers[q.Step] = p.choices[place]
+		}
+		if p.counts && p.right != 0 {
+			s.Right[q.Step] = p.right
+		}
+	}
+	return s
+}
+
+// listOutcomes returns the outcome of each frozen poll.
+func (l *ledger) listOutcomes() map[asked]outcome {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	outcomes := map[asked]outcome{}
+	for q, p := range l.polls {
+		if p.isFrozen {
+			outcomes[q] = p.outcome
+		}
+	}
+	return outcomes
+}
+
+// listScoredLessons returns the sorted keys of the lessons that have a question which counts.
+func (l *ledger) listScoredLessons() []string {
+	lessons := map[string]bool{}
+	for q, o := range l.listOutcomes() {
+		if o.counts {
+			lessons[q.Lesson] = true
+		}
+	}
+	return slices.Sorted(maps.Keys(lessons))
+}

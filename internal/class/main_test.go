@@ -1,0 +1,9 @@
+package class
+
+import (
+	"testing"
+
+	"raftviz/ui/screen/screentest"
+)
+
+func TestMain(m *testing.M) { screentest.Run(m) }

@@ -1,0 +1,162 @@
+package class
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"strings"
+	"time"
+
+	"raftviz/cluster/say"
+	"raftviz/internal/class/classfile"
+	"raftviz/ui/lessons"
+	"raftviz/ui/lessons/lessonstate"
+	"raftviz/walkthrough"
+)
+
+// This file saves what belongs to the whole class, and resumes it. saveplace.go does that for each guest.
+
+// saveInterval is the time from a change to its file.
+const saveInterval = time.Second
+
+// position is where the presenter is. Lesson is the lesson's key, "" without a presenter.
+type position struct {
+	Lesson string
+	lessonstate.Position
+	Click int
+}
+
+// SavedClass describes a class that can be resumed. ui.SavedClass describes its fields.
+type SavedClass struct {
+	Time          time.Time
+	Places, Step  int
+	Folder, Aside string
+	IsDamaged     bool
+}
+
+// Keep makes the hall save the class in a folder. ui.Hall.Keep describes it.
+func (h *Hall) Keep(dir, code string, resumes func(SavedClass) (bool, error)) (_ string, err error) {
+	folder := classfile.Folder(dir)
+	folder.RemoveTemporary()
+	h.found = readClass(folder, h.lessons)
+	defer func() { h.found = foundClass{} }()
+	if !h.found.changed.IsZero() {
+		if err := h.chooseClass(resumes); err != nil {
+			return "", err
+		}
+	}
+	if code != "" {
+		code = cmp.Or(h.found.stored.Code, code)
+	}
+	h.files, h.code = folder, code
+	h.resume(h.found.stored)
+	h.restoreLedger(h.found)
+	h.listPlaces(h.found.places)
+	h.saveClass(&writer{hall: h, file: folder.Class()})
+	return code, nil
+}
+
+// chooseClass asks whether the saved class goes on, and sets aside what is not used. A class without students does not
+// replace one that is kept.
+func (h *Hall) chooseClass(resumes func(SavedClass) (bool, error)) error {
+	found := h.found
+	isWanted, err := resumes(found.summarize())
+	switch {
+	case err != nil:
+		return err
+	case !isWanted:
+		h.found = foundClass{}
+		if len(found.places) > 0 {
+			_, err = found.folder.SetAside()
+		}
+	case found.unread != nil && found.folder.Class().Exists():
+		err = h.setAside(found.folder.Class(), found.unread)
+	}
+	return err
+}
+
+func (h *Hall) resume(stored storedClass) {
+	p, b := stored.Position, stored.Ballot
+	h.presented.set(presented{
+		position{p.Lesson, lessonstate.Position(p.StoredPosition), p.Click},
+		ballot{shown: asked(b.Shown), repeated: asked(b.Repeated), earlier: b.Earlier},
+	})
+	h.outlines, h.guessed = stored.listOutlines(), stored.Guessed
+	h.followEdits()
+}
+
+// listOutlines returns the outlines of the lessons that the file names. An outline is nil if it is unknown.
+func (c storedClass) listOutlines() outlines {
+	all := outlines{}
+	maps.Copy(all, c.Outlines)
+	keys := say.Each(c.Rounds, func(r storedRound) string { return r.Lesson })
+	for _, key := range append(keys, c.Position.Lesson, c.Ballot.Shown.Lesson) {
+		if key != "" {
+			all[key] = all[key].OrReleased(key)
+		}
+	}
+	return all
+}
+
+// setAside keeps a file that cannot be read under another name, and tells the teacher.
+func (h *Hall) setAside(file classfile.File, why error) error {
+	path, err := file.SetAside()
+	if err != nil {
+		return err
+	}
+	h.Warn(say.New("a file of the class is not used: %s; it is kept as %s", say.OfError(why), say.Printable(path)))
+	return nil
+}
+
+// ResumeLesson returns the lesson with which the presenter begins: that of w, or the one at which the class was saved.
+func (h *Hall) ResumeLesson(w lessons.Walk) lessons.Walk {
+	all := []*walkthrough.Lesson{w.Lesson}
+	if w.Course != nil && w.Course.Introduction == nil { // it is a folder
+		all = w.Course.Lessons
+	}
+	h.SetLessons(all)
+	saved := h.presented.get().position
+	if saved.Lesson == "" {
+		return w
+	}
+	lesson := lessons.Find(saved.Lesson, w.Lesson.Language, h.lessons)
+	if lesson == nil {
+		return w
+	}
+	w.Lesson = lesson
+	if saved.Step >= len(lesson.Steps) {
+		return w.At(lessonstate.Position{Step: len(lesson.Steps)})
+	}
+	isWithheld := lesson.Withholds && lesson.Steps[saved.Step].Task != nil
+	w.Progress.Set(lesson, walkthrough.Reached{Step: saved.Step, Done: saved.Ran && !isWithheld})
+	return w
+}
+
+// SaveChanges saves the class until ctx ends, and then once more. Each seat saves its own place.
+func (h *Hall) SaveChanges(ctx context.Context) {
+	if h.files == "" {
+		return
+	}
+	w := &writer{hall: h, file: h.files.Class()}
+	for ctx.Err() == nil {
+		h.saving.wait(ctx, saveInterval)
+		h.saveClass(w)
+	}
+	h.saveClass(w) // the presenter can have gone on meanwhile
+}
+
+func (h *Hall) saveClass(w *writer) {
+	h.mu.Lock()
+	now := h.presented.get()
+	stored := storedClass{
+		Code: h.code, Outlines: maps.Clone(h.outlines), Guessed: h.guessed, Frozen: h.storeOutcomes(),
+		Position: storedPosition{now.position.Lesson, lessonstate.StoredPosition(now.position.Position), now.position.Click},
+		Ballot:   storedBallot{storedStep(now.ballot.shown), storedStep(now.ballot.repeated), now.ballot.earlier},
+	}
+	h.mu.Unlock()
+	w.report(w.write(stored))
+}
+
+func compareAsked(a, b asked) int {
+	return cmp.Or(strings.Compare(a.Lesson, b.Lesson), cmp.Compare(a.Step, b.Step))
+}

@@ -1,0 +1,95 @@
+package class
+
+import (
+	"context"
+	"testing"
+	"time"
+
+	"raftviz/ui/screen/screentest"
+)
+
+// openVote returns a class of one at the first question of five-minutes. follow shows the student what the presenter shows.
+func openVote(t *testing.T) (presenter, student *program, follow func()) {
+	presenter, student = openClassOfOne(t, "five-minutes")
+	class := student.M
+	follow = func() { student.Send(func() { followedBy(class).take(class, presenter.role().hall.stage.get()) }) }
+	presenter.Press("L", "down", "down", "enter")
+	follow()
+	return presenter, student, follow
+}
+
+func TestAClassSeesItsVotesAndVotesAgainBeforeTheAnswer(t *testing.T) {
+	const bar = "2 ████"
+	presenter, student, follow := openVote(t)
+	student.Press("2")
+	presenter.Shows("1 of 1 have answered")
+	presenter.Lacks(bar)
+	presenter.Press("A", "b")
+	follow()
+	for _, p := range []*program{presenter, student} {
+		p.Shows(bar)
+		p.Lacks("✓ 1", "Both writes")
+	}
+	presenter.Press("A", "v")
+	follow()
+	presenter.Shows("1 of 1 have answered", "each vote stands")
+	student.Shows("the class votes again", "▸ 2")
+	student.Press("1")
+	presenter.Lacks("█████")
+	presenter.Press("1", " ")
+	presenter.PlayToTheEnd()
+	presenter.Shows("0→1  all have", "1→0  n1 has")
+}
+
+func TestAStudentCannotRunAheadOfAnOpenVote(t *testing.T) {
+	presenter, student, follow := openVote(t)
+	student.Press("a")
+	student.Shows("the class is voting; try it after the answer")
+	student.Enter("walk five-minutes")
+	student.Press("L", "down", "down", "enter", " ", " ")
+	student.Shows("the class is voting on step 3")
+	student.Lacks("Both writes")
+	student.Press("q")
+	presenter.Press("1", " ")
+	follow()
+	student.Press("a")
+	student.Shows("yours, student 12", "Both writes")
+}
+
+func TestTheMenuWarnsThatAShownSolutionCountsAsHelp(t *testing.T) {
+	c := openTaskClass(t)
+	c.student.Press("a")
+	c.student.Enter("campaign 2", "settle", "campaign 3", "settle")
+	c.teacher.Press("A")
+	c.teacher.Shows("show everybody the solution", "“saw the solution”")
+}
+
+func TestAVoteAndItsAnswerAreSavedWithoutDelay(t *testing.T) {
+	presenter, student, _ := openVote(t)
+	endsAtOnce := func(d saveDelay) bool {
+		ctx, cancel := context.WithTimeout(t.Context(), screentest.WaitLimit)
+		defer cancel()
+		isSkipped := len(d) > 0
+		if isSkipped {
+			d.wait(ctx, time.Hour)
+		}
+		return isSkipped && ctx.Err() == nil
+	}
+	place, class := student.M.Role().(*guest).saving, presenter.role().hall.saving
+	if endsAtOnce(place) || endsAtOnce(class) {
+		t.Fatal("a file is saved without delay before the vote")
+	}
+	if student.Press("2"); !endsAtOnce(place) {
+		t.Error("the vote waits for its file")
+	}
+	presenter.Press("1", " ")
+	if presenter.PlayToTheEnd(); !endsAtOnce(class) {
+		t.Error("the frozen question waits for its file")
+	}
+}
+
+func TestEscapeStaysInAVote(t *testing.T) {
+	_, student, _ := openVote(t)
+	student.Press("esc")
+	student.Shows("the class is voting; q leaves its screen")
+}

@@ -1,0 +1,17 @@
+//go:build go1.22
+
+package raft
+
+import (
+	"go.etcd.io/raft/v3/tracker"
+
+	"raftviz/cluster/debuggee/wire"
+)
+
+func (n *raftvizNode) tracker() *tracker.ProgressTracker { return &n.rn.raft.prs }
+
+func (n *raftvizNode) addVersionState(s *wire.State) {
+	s.Returned, s.MaxCommittedBytes = s.Applied, n.rn.raft.raftLog.maxNextEntsSize
+}
+
+func raftvizAddVersionConfig(*wire.Config, *Config) {}

@@ -1,0 +1,89 @@
+package subject
+
+import (
+	"raftviz/cluster"
+	"raftviz/cluster/command"
+	"raftviz/cluster/say"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/caption/story"
+)
+
+// This file adds to a caption why the leader sends what it sends.
+
+// causes finds no reason if the caption must not explain, or if nobody could read it.
+func (t teller) causes() cluster.Causes {
+	in := t.about.in
+	if !t.Narrates || in.Plays || in.Lab == nil {
+		return cluster.Causes{}
+	}
+	return in.Lab.Causes(in.At)
+}
+
+// withReasons adds the reasons of the tick, of the Ready, of the shown step, or of the steps that the last command has run.
+func (t teller) withReasons(c Caption) Caption {
+	var reasons []cluster.Reason
+	switch in := t.about.in; c.Topic {
+	case Example, Idle, Timers:
+	case Tick:
+		reasons = t.causes().Reasons(in.Tick.Before.Step)
+	case Ready:
+		reasons = t.reasonsOfReady()
+	default:
+		reasons = t.causes().Reasons(t.beginOfReasons())
+	}
+	if len(reasons) > 0 {
+		c.Topic, c.room = max(c.Topic, Step), t.Room
+		c.reasons = say.Each(reasons, func(r cluster.Reason) string { return t.Say(r.Text) })
+	}
+	return c
+}
+
+// beginOfReasons returns the step before the shown one, or before the command that has run many steps.
+func (t teller) beginOfReasons() int {
+	in := t.about.in
+	last := in.ownStep()
+	begin := last.Step - 1
+	if in.WentByStep(t.Arrival) {
+		return begin
+	}
+	for begin > max(in.Oldest, last.Step-frame.LookBack) && in.Kept.Step(begin).Command == last.Command {
+		begin--
+	}
+	return begin
+}
+
+// reasonsOfReady returns why the shown Ready has its messages, and the reports on the way to it or in its shown stage.
+func (t teller) reasonsOfReady() (reasons []cluster.Reason) {
+	in := t.about.in
+	if in.WentByStep(t.Arrival) {
+		reasons = t.causes().Reasons(in.ownStep().Step - 1)
+	}
+	hasSeenCall := command.SpecOf(t.Line).Does(command.RunsSteps, command.GoesForward) // the step of the call had the reason
+	if in.ownStep().Node != t.about.Node || hasSeenCall {
+		return reasons
+	}
+	take := t.about.Ready[0].Step
+	reasons = append(reasons, t.causes().ReasonsOfReady(take)...)
+	if GoesByReady(t.Line) {
+		reasons = append(reasons, t.causes().Reports(in.previousTake(take))...)
+	}
+	return reasons
+}
+
+// ReasonOfStop says why the Ready in which a breakpoint has stopped has its messages, or else its new role. It returns nil for
+// no reason.
+func (s Subject) ReasonOfStop() *say.Text {
+	isInReady := len(s.Ready) > 0 && s.Ready[len(s.Ready)-1].Step == s.in.At
+	if !isInReady || s.in.Lab == nil {
+		return nil
+	}
+	for _, r := range s.in.Lab.Causes(s.in.At).ReasonsOfReady(s.Ready[0].Step) {
+		if r.ExplainsMessage {
+			return r.Text
+		}
+	}
+	if rd := s.in.Kept.Step(s.in.At).NewReady(); rd != nil && rd.Soft != nil {
+		return story.ReadyAt(s.in.Kept.Step, s.in.Oldest, s.in.At)
+	}
+	return nil
+}

@@ -1,0 +1,119 @@
+package subject
+
+import (
+	"slices"
+
+	"raftviz/cluster/command"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/caption/ticksummary"
+)
+
+// This file has the captions of whole ticks, and of the commands that only move timers.
+
+// GoesByTick reports whether a command ends with a whole tick: "goto tick N", or "run TICKS settled".
+func GoesByTick(line string) bool {
+	if !command.SpecOf(line).Does(command.RunsTicks, command.GoesTo) { // other lines can be very long
+		return false
+	}
+	c, err := command.Parse(line)
+	if err != nil {
+		return false
+	}
+	to, _ := c.Args["STEP"].(command.Moment)
+	return to.IsTick || c.Args["settled"] == true
+}
+
+// isAboutTick reports whether the user goes by ticks, and looks at the end of one.
+func (s Steps) isAboutTick() bool {
+	return s.Tick != nil && s.Tick.Phase == ticksummary.Ended && s.At > 0
+}
+
+// nodeOfTick returns the node of the tick's most important Ready or event, or else the framed one. Keys could not act on a
+// node that is down.
+func (s Situation) nodeOfTick() view.NodeID {
+	id := s.Framed
+	if news := s.Tick.News(); len(news) > 0 && news[0].Node != 0 && s.view().Node(news[0].Node).Up {
+		id = news[0].Node
+	}
+	return s.Tick.MainNode(id)
+}
+
+// readyOfTick returns the steps of a node's most important Ready in the tick that has just ended. It returns nil if the
+// screen shows another Ready: one that is not done, or the last one beside a lesson, whose text can be about it.
+func (s Situation) readyOfTick(id view.NodeID) []*view.Step {
+	if !s.isAboutTick() || s.Plays || s.InLesson {
+		return nil
+	}
+	main, n := s.Tick.MainReady(id), s.view().Node(id)
+	if main == nil || n.BusyLane() != view.NoLane || n.ReadyWaiting || n.StalledLane() != view.NoLane {
+		return nil
+	}
+	return frame.ReadySteps(s.Kept.Step, id, s.Oldest, s.endOfReady(s.Kept.Step(main.Step)))
+}
+
+// endOfReady returns the last step that works on the Ready which a step has taken.
+func (s Steps) endOfReady(take *view.Step) int {
+	end, rd := take.Step, take.NewReady()
+	for at := end + 1; at <= min(s.At, take.Step+frame.LookBack-1); at++ {
+		switch step := s.Kept.Step(at); {
+		case step.Node != take.Node:
+		case rd.Async:
+			if step.AsyncReady(s.before(step)) == rd {
+				end = at
+			}
+		case step.Kind == view.KindTake:
+			return end
+		case step.Kind == view.KindStage:
+			end = at
+		}
+	}
+	return end
+}
+
+// wholeTick returns the caption of the tick: its most important event, and the next ones that fit.
+func (t teller) wholeTick() Caption {
+	tick := t.about.in.Tick
+	texts := say.Each(tick.News(), func(n ticksummary.News) *say.Text { return n.Text })
+	if len(texts) == 0 {
+		texts = tick.Routine()
+	} else {
+		texts = slices.Insert(texts, 1, ticksummary.DiskWaits(tick.After)...)
+	}
+	if story := t.skippedChange(); story != nil {
+		texts = append([]*say.Text{story}, texts...) // the tick's own news only say that the entry is committed
+	}
+	c := Caption{Topic: Tick, first: t.Say(texts[0])}
+	for _, text := range texts[1:] {
+		if next := t.Say(text); fits(c.first, c.optional, next) {
+			c.optional = Sentences(c.optional, next)
+		}
+	}
+	return c
+}
+
+// skippedChange returns the story if a node has skipped a committed membership change in the tick, and else nil.
+func (t teller) skippedChange() *say.Text {
+	in := t.about.in
+	refusals := in.Summary.RefusalsUpTo(in.At)
+	if n := len(refusals); !t.Narrates || n == 0 || refusals[n-1].Index == 0 || refusals[n-1].Step <= in.Tick.Before.Step {
+		return nil
+	}
+	return in.StoryAt(in.At).Text
+}
+
+// onlyTimers returns the caption of the command "tick": what its ticks have decided, and what waits now.
+func (t teller) onlyTimers() Caption {
+	in := t.about.in
+	before := in.At
+	isOwnTick := func(s *view.Step) bool { return s.Kind == view.KindTick && s.Command == in.Kept.Step(in.At).Command }
+	for before > in.Oldest && isOwnTick(in.Kept.Step(before)) {
+		before--
+	}
+	first := t.step()
+	if news := ticksummary.Of(in.Kept, before, in.At).News(); len(news) > 0 {
+		first = t.Say(news[0].Text)
+	}
+	return Caption{Topic: Timers, first: Sentences(first, t.Say(ticksummary.Waiting(in.view(), t.about.Node)))}
+}

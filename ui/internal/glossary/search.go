@@ -1,0 +1,91 @@
+package glossary
+
+import (
+	"slices"
+	"strings"
+
+	"raftviz/cluster/say"
+)
+
+// This file finds the term of the glossary that a learner means.
+
+// learnersWords has other words for a term, separated by commas, by the term's name.
+var learnersWords = map[string]string{
+	"Raft":                "consensus",
+	"no-op entry":         "no-op, nop, dummy, dummy entry, empty, empty entry, blank entry",
+	"node":                "server, peer, member, replica",
+	"RaftState":           "role, pre-candidate",
+	"leader":              "master, primary, leadership",
+	"candidate":           "elections, leader election",
+	"Term":                "epoch",
+	"Vote":                "voting, ballot",
+	"Commit":              "committed, uncommitted, commitment, committed index",
+	"Applied":             "apply, applied index",
+	"entry":               "log entry",
+	"unstable":            "not saved",
+	"Index":               "log index",
+	"Compacted":           "compaction, log compaction",
+	"ElectionTimeout":     "election timer, timer, randomized timeout",
+	"heartbeat interval":  "heartbeat timeout",
+	"Transferee":          "leader transfer, leadership transfer",
+	"Learner":             "non-voter, non-voting member, observer",
+	"tick":                "clock, logical clock",
+	"message":             "RPC",
+	"MsgApp":              "append, replication, log replication, consistency check",
+	"MsgAppResp":          "ack, acknowledgement, AppendEntries response, AppendEntries reply",
+	"MsgVoteResp":         "RequestVote response, RequestVote reply",
+	"MsgPreVote":          "pre-vote, disruptive server",
+	"MsgCheckQuorum":      "check quorum, step down",
+	"Ready":               "Ready loop",
+	"HardState":           "persistent state, persistence",
+	"SoftState":           "volatile state",
+	"Inflight":            "flow control, pipelining",
+	"configuration":       "membership",
+	"ConfChange":          "membership change, member change, configuration change, config change, reconfiguration",
+	"joint configuration": "joint, joint consensus",
+	"quorum":              "minority",
+	"WAL":                 "write-ahead log, stable storage",
+	"state machine":       "replicated state machine, FSM, store, kv, key-value store",
+	"split brain":         "network partition, stale leader",
+	"safety":              "safe, safety properties, invariant",
+	"liveness":            "availability, fault tolerance",
+	"lease":               "lease read, leader lease",
+	"ReadIndex":           "linearizable read",
+	"serial number":       "idempotence, deduplication, exactly once",
+	"maybeAppend":         "conflict, log conflict, truncation",
+	"maybeCommit":         "figure 8, commit rule",
+	"leader-completeness": "election restriction, up-to-date",
+}
+
+// Search is like Of, but also knows the words of learners. It ignores blanks, hyphens and the s of a plural.
+func Search(text string) (t Term, ok bool) {
+	want := folded(text)
+	isWanted := func(name string) bool { return folded(name) == want }
+	if t, ok := Of(text); ok || want == "" {
+		return t, ok
+	}
+	for _, t := range Terms {
+		if isWanted(t.Name) || slices.ContainsFunc(strings.Split(learnersWords[t.Name], ","), isWanted) {
+			return t, true
+		}
+	}
+	names := say.Each(PaperWords, func(w PaperWord) string { return w.Name })
+	if i := slices.IndexFunc(names, isWanted); i >= 0 {
+		return Of(names[i])
+	}
+	if dot := strings.LastIndexByte(text, '.'); dot >= 0 { // such as Progress.Match
+		return Search(text[dot+1:])
+	}
+	return Of(want)
+}
+
+var separators = strings.NewReplacer(" ", "", "-", "", "_", "", "()", "")
+
+// folded returns the same text for all spellings of a name.
+func folded(name string) string {
+	name = separators.Replace(strings.ToLower(name))
+	if stem, isPlural := strings.CutSuffix(name, "ies"); isPlural {
+		return stem + "y"
+	}
+	return strings.TrimSuffix(name, "s")
+}

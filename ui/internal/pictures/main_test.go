@@ -1,9 +1,0 @@
-package pictures
-
-import (
-	"testing"
-
-	"raftviz/ui/internal/screen/screentest"
-)
-
-func TestMain(m *testing.M) { screentest.Run(m) }

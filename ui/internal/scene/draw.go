@@ -1,0 +1,311 @@
+// Package scene draws a whole screen. It calls the views for the panes, and draws everything else
+// itself: the header, the tabs, the status, the keys, the prompt and the dialogs.
+//
+// A new view needs a frame.Page, a layout and a key: follow frame.InsidePage.
+package scene
+
+import (
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/views/disk"
+	"raftviz/ui/internal/views/entrytable"
+	"raftviz/ui/internal/views/events"
+	"raftviz/ui/internal/views/faultrow"
+	"raftviz/ui/internal/views/inside"
+	"raftviz/ui/internal/views/logs"
+	"raftviz/ui/internal/views/messages"
+	"raftviz/ui/internal/views/noderow"
+	"raftviz/ui/internal/views/progress"
+	"raftviz/ui/internal/views/ready"
+	"raftviz/ui/internal/views/readytable"
+	"raftviz/ui/internal/views/ringview"
+	"raftviz/ui/internal/views/spacetime"
+	"raftviz/ui/internal/views/store"
+	"raftviz/ui/internal/views/timeline"
+	"raftviz/ui/internal/views/walkpane"
+	"raftviz/ui/lessons/lessonview"
+	"raftviz/ui/paint"
+)
+
+// panes has the functions that draw the panes.
+var panes = [frame.Panes]func(*frame.Frame, grid.Canvas){
+	frame.NodesPane:      noderow.Draw,
+	frame.MessagesPane:   messages.Draw,
+	frame.StagesPane:     ready.DrawLoop,
+	frame.FieldsPane:     ready.Draw,
+	frame.SourcePane:     ready.DrawSource,
+	frame.LogsPane:       logs.Draw,
+	frame.SpaceTimePane:  spacetime.Draw,
+	frame.ProgressPane:   progress.Draw,
+	frame.ConfigPane:     progress.DrawConfig,
+	frame.StoresPane:     store.Draw,
+	frame.OperationsPane: store.DrawOperations,
+	frame.FilesPane:      disk.Draw,
+	frame.RecoveryPane:   disk.DrawRecovery,
+	frame.EventsPane:     events.Draw,
+	frame.InsidePane:     inside.Draw,
+	frame.ReportPane:     func(f *frame.Frame, c grid.Canvas) { f.Report.Draw(f, c) },
+	frame.TimelinePane:   timeline.Draw,
+}
+
+// need has the facts without which a pane has nothing to show, and says why the files of a real cluster do not have
+// them.
+type need struct {
+	facts view.Facts
+	why   say.Word
+}
+
+// needs has the needs of some panes. The others always have something to show.
+var needs = [frame.Panes]need{
+	frame.StagesPane:     {view.FactReady, "The files do not say which Readys a member has processed."},
+	frame.FieldsPane:     {view.FactReady, "The files do not say which Readys a member has processed."},
+	frame.SourcePane:     {view.FactReady | view.FactStages, "The files do not say which Readys a member has processed."},
+	frame.LogsPane:       {view.FactLog, "Log files do not have the entries of raft's log. Open the members' data directories too."},
+	frame.StoresPane:     {view.FactStore, "Log files do not have keys. Open the members' data directories too."},
+	frame.OperationsPane: {view.FactReady | view.FactStages, "The files do not have the requests of clients."},
+	frame.FilesPane:      {view.FactDisk, "No data directory was opened."},
+	frame.RecoveryPane:   {view.FactDisk, "No data directory was opened."},
+	frame.InsidePane:     {view.FactReady | view.FactStages, "The files do not say what happens inside a member."},
+}
+
+// unseenInProgram says why a pane has nothing to show for a stepped program. The other panes have all that they need.
+var unseenInProgram = [frame.Panes]say.Word{
+	frame.FilesPane:  "raftviz cannot see the files of this program. The events have its saves.",
+	frame.InsidePane: "raftviz cannot see the goroutines and channels of this program.",
+}
+
+// whyEmpty returns why the source of the steps has nothing for a pane, "" if it has something.
+func whyEmpty(f *frame.Frame, p frame.Pane) say.Word {
+	switch unknown := f.Unknown(); {
+	case f.Kind() == view.SteppedProgram:
+		return unseenInProgram[p]
+	case unknown.Foreign() && (unknown | view.FactDisk).Has(needs[p].facts):
+		return say.Word("The recording of another program does not have this.")
+	case unknown.Has(needs[p].facts):
+		return needs[p].why
+	}
+	return ""
+}
+
+// drawPane draws a pane, or says why it has nothing to show.
+func drawPane(f *frame.Frame, p frame.Pane, c grid.Canvas) {
+	if p == frame.FieldsPane && f.HasExact() && whyEmpty(f, p) == "" {
+		ready.DrawExact(f, c)
+		return
+	}
+	if p == frame.FieldsPane && f.Tick != nil {
+		drawTick(f, c, true)
+		return
+	}
+	if p == frame.EventsPane && readytable.ReplacesEvents(f.Page, f.Unknown(), f.Copied) {
+		readytable.Draw(f, c)
+		return
+	}
+	if p == frame.InsidePane && f.Lines != nil {
+		walkpane.DrawGoroutines(f, c)
+		return
+	}
+	isCalls := p == frame.StagesPane || p == frame.SourcePane && f.Page == frame.ReadyPage && f.Program == nil
+	if isCalls && f.Unknown().Foreign() && whyEmpty(f, frame.StagesPane) == "" {
+		ready.DrawRecorded(f, c)
+		return
+	}
+	if why := whyEmpty(f, p); why != "" {
+		name := p.String()
+		if isCalls {
+			name = frame.StagesPane.String()
+		}
+		body := paint.Heading(c, f.Focus == p, []paint.Piece{paint.In(paint.Title, f.T(name))})
+		paint.WriteWrapped(body, 3, 0, paint.Dim, f.Say(why))
+		return
+	}
+	panes[p](f, c)
+	if p == frame.FieldsPane {
+		offerExact(f, c)
+	}
+}
+
+// An explanation can take one in narratorShare rows of the screen.
+const narratorShare = 5
+
+// The caption of a walk always has walkCaptionRows, so that a usual one does not move the variables.
+const walkCaptionRows = 2
+
+// Layout returns the positions of the frame's parts on a screen of w by h.
+func Layout(f *frame.Frame, w, h int) frame.Layout {
+	s := frame.Screen{
+		W: w, H: h, Nodes: len(f.Nodes()), Leaders: len(f.View().Leaders()), Page: f.Page, Unknown: f.Unknown(), Kind: f.Kind(),
+		Zoom: f.Zoom, Detail: f.DetailRows(), HasTick: f.Tick != nil, ShowsCode: f.ShowsCode, Copied: f.Copied,
+	}
+	s.NamesStages = f.Settings.Async || f.Kind() == view.RecordedProgram || f.MarksKind(frame.Stage)
+	s.Places, s.LessonDetail, s.Compared = wantsPlaces(f, h), f.LessonDetail, f.ComparedRows()
+	s.NeedsWideCode = f.Lesson != nil || f.EditedLoop != nil || s.NamesStages
+	s.HasClock, s.Remarks, s.CurlWidth = f.Timers != nil, remarkRows(f), grid.Width(f.Curl)
+	s.PrefersRing, s.HasExact, s.ExactByTicks = f.Ring, f.HasExact(), f.Exact.ByTicks
+	if f.Walk != nil && !f.HasExact() {
+		s.Zoom, s.Status = frame.SourcePane, walkCaptionRows
+	}
+	if wantsRing(f) {
+		s.Ring = ringview.Spec(f)
+	}
+	if f.Lesson != nil {
+		addLesson(&s, f)
+	}
+	l := frame.Compute(s)
+	if isCovered := f.Prompt != nil && !l.HasCaption; isCovered || l.TooSmall {
+		return l
+	}
+	status, most := statusOf(f), 1+maxNote
+	if status.Explains { // no dialog shows the rest of an explanation
+		most = max(most, h/narratorShare)
+	}
+	rows, hasMarks := status.rows(l.Status.W), f.Lesson != nil && len(f.Lesson.Marks) > 0
+	if _, text := next(f); text != "" && !l.HasCaption && !hasMarks { // a row of its own could cover a marked item
+		_, y := status.placeOfUpcoming(w)
+		rows = max(rows, y+1)
+	}
+	s.Status = max(min(rows, most), s.Status)
+	return frame.Compute(s)
+}
+
+// Draw returns the frame as a screen of w by h. It adds the positions of the items to the frame.
+func Draw(f *frame.Frame, w, h int) *grid.Grid {
+	g := grid.New(w, h)
+	c := g.Canvas()
+	f.HitAreas = f.HitAreas[:0]
+	l := Layout(f, w, h)
+	switch {
+	case l.TooSmall:
+		tooSmall(f, c)
+		return g
+	case f.Home != nil:
+		drawHome(f, c)
+		return g
+	}
+	drawBars(f, c, &l)
+	if f.Lesson != nil {
+		lessonview.Draw(f, c.Sub(l.Lesson), l.Lesson.W < w && !f.Lesson.Presented)
+	}
+	hasKeys := hideKeysOfSlide(f)
+	drawPlaces(f, c, l.Places)
+	f.ShowsStages = !l.Panes[frame.StagesPane].Empty() || !l.Panes[frame.SourcePane].Empty()
+	f.ShowsTimers = timersArea(f, &l).H > len(f.View().Nodes)
+	usual := l.Panes
+	makeRoomForCaption(f, &l)
+	drawPanes(f, c, &l)
+	if l.Panes != usual {
+		clipHitAreas(f, usual[:])
+	}
+	f.NoKeys = !hasKeys
+	lessonview.Highlight(f, c)
+	if !l.Faults.Empty() {
+		faultrow.Draw(f, c.Sub(l.Faults))
+	}
+	drawStatus(f, c, &l)
+	c.Sub(l.Curl).Text(1, 0, paint.Command, f.Curl)
+	keys(f, c.Sub(l.Keys))
+	overlay(f, c, grid.Rect{Y: promptRow(f, &l), W: w, H: 1})
+	return g
+}
+
+// drawBars draws the header and the tabs.
+func drawBars(f *frame.Frame, c grid.Canvas, l *frame.Layout) {
+	if f.WayBack != "" { // it must be in the top row, also above a centered slide
+		l.Header.Y = 0
+	}
+	var gap grid.Rect
+	switch {
+	case f.Lesson != nil && f.Lesson.Presented && !f.Lesson.UsesTimeline:
+		drawSlideHeader(f, c.Sub(l.Header))
+	case l.IsSmall:
+		smallHeader(f, c.Sub(l.Header), hasBoxes(l))
+	default:
+		gap = header(f, c.Sub(l.Header), hasBoxes(l))
+	}
+	if len(f.Breakpoints) > 0 && l.Panes[frame.TimelinePane].Empty() { // the timeline would name them
+		c.Sub(l.Header).Text(0, 0, paint.Accent, frame.BreakSign)
+	}
+	if !l.Tabs.Empty() {
+		end := tabs(f, c.Sub(l.Tabs), f.Ring && (l.Ring.Nodes > 0 || f.Page != frame.ClusterPage || f.HasExact()))
+		drawSwitch(f, c, l, end, gap)
+	}
+}
+
+// drawSwitch offers the other level of the ring at the end of the tabs, or else in the gap of the header. Without room in
+// both, it leaves that to the ring.
+func drawSwitch(f *frame.Frame, c grid.Canvas, l *frame.Layout, tabsEnd int, gap grid.Rect) {
+	offer := ringview.Switch(f)
+	switch width := paint.Width(offer); {
+	case offer == nil || l.Ring.Nodes == 0:
+	case tabsEnd+width < l.Tabs.W:
+		ringview.DrawSwitch(f, c.Sub(l.Tabs), l.Tabs.W-1-width, offer)
+	case width <= gap.W:
+		ringview.DrawSwitch(f, c.Sub(l.Header), gap.X, offer)
+	}
+}
+
+// drawPanes draws the panes of the view, and what stands beside them.
+func drawPanes(f *frame.Frame, c grid.Canvas, l *frame.Layout) {
+	panes := l.Panes
+	if l.Ring.Nodes > 0 {
+		ringview.Draw(f, c.Sub(panes[frame.NodesPane]), l.Ring)
+		panes[frame.NodesPane], panes[frame.MessagesPane] = grid.Rect{}, grid.Rect{}
+	}
+	if !l.Summary.Empty() {
+		drawSummary(f, c.Sub(l.Summary))
+	}
+	if hidesCode(f, l) && !f.HasExact() {
+		panes[frame.SourcePane].W = drawCodeKey(f, c.Sub(panes[frame.SourcePane]))
+	}
+	for p, r := range panes {
+		if !r.Empty() {
+			drawPane(f, frame.Pane(p), c.Sub(r))
+		}
+	}
+	if !l.Aside.Empty() {
+		drawAside(f, c.Sub(l.Aside))
+	}
+	if !l.Remarks.Empty() {
+		drawRemarks(f, c.Sub(l.Remarks))
+	}
+}
+
+// hasBoxes reports whether the screen has the boxes of the nodes, with their roles and terms.
+func hasBoxes(l *frame.Layout) bool { return l.Panes[frame.NodesPane].H > 1 }
+
+// promptRow returns the row of the prompt, which is always at the bottom of the screen.
+func promptRow(f *frame.Frame, l *frame.Layout) int {
+	if l.HasCaption || f.Lesson != nil && f.Lesson.Presented {
+		return l.Keys.Y - 1
+	}
+	return l.Status.Bottom() - 1
+}
+
+// wantsPlaces reports whether a screen of that height shows where the entries are, if it has room. A loop that the user
+// changes needs these rows in a lesson, and on a low screen.
+func wantsPlaces(f *frame.Frame, height int) bool {
+	isTight := f.Lesson != nil || height < frame.FullHeight
+	isWanted := entrytable.AreWanted(f) || f.Lesson == nil && f.Zoom == frame.NoPane && entrytable.KeepsRoom(f)
+	return isWanted && f.Tick == nil && (f.EditedLoop == nil || !isTight)
+}
+
+// drawPlaces draws where the entries are. Without room for that, it lets the code pane name the key.
+func drawPlaces(f *frame.Frame, c grid.Canvas, room grid.Rect) {
+	f.HidesPlaces = room.Empty() && wantsPlaces(f, c.H()) && entrytable.AreWanted(f) && !f.HasExact()
+	if !room.Empty() {
+		entrytable.Draw(f, c.Sub(room))
+	}
+}
+
+// overlay draws the open prompt in one row, and the open dialog.
+func overlay(f *frame.Frame, c grid.Canvas, row grid.Rect) {
+	if f.Prompt != nil {
+		drawPrompt(f, c, row)
+	}
+	if f.Dialog != nil {
+		f.HitAreas = f.HitAreas[:0] // a dialog covers all other items
+		dialogBox{f, f.Dialog}.draw(c)
+	}
+}

@@ -1,0 +1,104 @@
+package scene
+
+import (
+	"slices"
+
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/views/faultrow"
+	"raftviz/ui/lessons/lessonview"
+	"raftviz/ui/paint"
+	"raftviz/walkthrough"
+)
+
+// This file has what a lesson changes in the screen around its text.
+
+// roomySlide is the height from which a slide has a blank row between its text and its picture.
+const roomySlide = 30
+
+// tallLesson is the height from which a reader's ring leaves room for the Ready.
+const tallLesson = 48
+
+// addLesson adds the needs of the frame's lesson to a screen.
+func addLesson(s *frame.Screen, f *frame.Frame) {
+	l := f.Lesson
+	s.Lesson, s.Presented = lessonview.Rows(f.Language, l, s.W), l.Presented
+	if l.Presented && s.H >= roomySlide {
+		s.Lesson++
+	}
+	marksReady := f.MarksKind(frame.ReadyField) || f.MarksKind(frame.Stage)
+	s.NeedsReady = l.Task.IsAboutReady || wantsRing(f) && (marksReady || l.AsksForReady)
+	pinsNode := l.Step != nil && l.Step.Looks.Node != 0
+	readerExplores := l.Away && !l.Presented
+	hasSpareRows := !l.Presented && s.H >= tallLesson && s.W >= frame.FullWidth
+	stepNeedsDetail := s.NeedsReady || s.HasTick || pinsNode
+	wantsDetail := stepNeedsDetail || readerExplores || hasSpareRows
+	s.Slide = frame.SlideSpec{
+		HasAddress: f.InClass, HasTabs: l.UsesTabs, HasTimeline: l.UsesTimeline, HidesText: l.HidesText, IsRingAlone: !wantsDetail,
+		HasCrash: faultrow.HasCrash(f.View()), HasCut: faultrow.HasCut(f.View()), MarksNode: f.MarksKind(frame.Node),
+		IsCentered: l.Presented && !f.NoKeys, HasCaptionAsText: l.Presented && l.Away && !l.HidesText,
+		NeedsStages: l.Task.IsAboutReady || marksStage(l.Step),
+	}
+	keepRingBesideVotes(s, f)
+}
+
+// keepRingBesideVotes gives a reader's text no rows for the votes of the class, if the ring needs these rows. The votes are
+// the end of the text, so the reader can scroll to them.
+func keepRingBesideVotes(s *frame.Screen, f *frame.Frame) {
+	hasVoteRows := f.Lesson.Votes != nil && !f.Lesson.Presented
+	if !hasVoteRows || !wantsRing(f) || frame.Compute(*s).Ring.Nodes > 0 {
+		return
+	}
+	text, shorter := *f.Lesson, *s
+	text.Votes = nil
+	shorter.Lesson = lessonview.Rows(f.Language, &text, s.W)
+	if frame.Compute(shorter).Ring.Nodes > 0 {
+		*s = shorter
+	}
+}
+
+// marksStage reports whether any text of a step points at a stage. All texts count, so that the Ready keeps its place.
+func marksStage(s *walkthrough.Step) bool {
+	isStage := func(m walkthrough.Mark) bool { return m.Kind == "stage" }
+	return s != nil && slices.ContainsFunc(slices.Concat(s.Marks(false), s.Marks(true)), isStage)
+}
+
+// drawSlideHeader draws the address of a class, if the canvas has a row. What is wrong goes beside the title instead.
+func drawSlideHeader(f *frame.Frame, c grid.Canvas) {
+	c.Text(1, 0, paint.Strong, grid.ClipWords(f.About, c.W()-1))
+	f.Lesson.Alerts = nil
+	if isSummary(f.Lesson) {
+		return
+	}
+	forms := safety(f)
+	if style, texts := trouble(f); texts != nil && f.LessonDetail.HasReady() { // a beginner does not know its words
+		forms = withTrouble(forms, style, texts)
+	}
+	for _, form := range forms {
+		alert := frame.Part{Style: form[0].Style}
+		for _, piece := range form {
+			alert.Text += piece.Text
+		}
+		if alert.Style == paint.Bad || alert.Style == paint.Warn {
+			f.Lesson.Alerts = append(f.Lesson.Alerts, alert)
+		}
+	}
+}
+
+// isSummary reports whether a slide does nothing with the cluster. An alert would be about an earlier step.
+func isSummary(l *frame.Lesson) bool {
+	if l.Away || l.Step == nil {
+		return !l.Away
+	}
+	return !l.Step.HasResult() && len(l.Step.Acts()) == 0
+}
+
+// hideKeysOfSlide keeps the panes of a slide from naming keys, which only the presenter has. A task and free play keep them.
+// It reports whether the frame had keys before.
+func hideKeysOfSlide(f *frame.Frame) (hadKeys bool) {
+	hadKeys = !f.NoKeys
+	if l := f.Lesson; l != nil && l.Presented && !l.Away && l.Task.Allows == nil {
+		f.NoKeys = true
+	}
+	return hadKeys
+}

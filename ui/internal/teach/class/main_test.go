@@ -1,9 +1,0 @@
-package class
-
-import (
-	"testing"
-
-	"raftviz/ui/internal/screen/screentest"
-)
-
-func TestMain(m *testing.M) { screentest.Run(m) }

@@ -1,0 +1,9 @@
+package noderow
+
+import (
+	"testing"
+
+	"raftviz/cluster/labtest"
+)
+
+func TestMain(m *testing.M) { labtest.MainInMemory(m) }

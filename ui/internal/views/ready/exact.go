@@ -1,0 +1,363 @@
+package ready
+
+import (
+	"slices"
+
+	"raftviz/cluster"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/memo"
+	"raftviz/ui/paint"
+	"raftviz/ui/screen/keyaction"
+)
+
+// This file draws the exact Ready: Go's names, raft's values, and a gloss beside them. exactmarks.go has the marks of the stages.
+
+// Exact returns the exact form of the Ready that the panes show, or of the one that waits. It returns nil if there is none, and
+// if a lesson asks for it.
+func Exact(f *frame.Frame) *cluster.ExactReady { return newReadyView(f).exact() }
+
+func (v *readyView) exact() *cluster.ExactReady {
+	type key struct {
+		step *view.Step
+		node view.NodeID
+		rd   *view.Ready
+	}
+	isHidden := v.node == nil || v.hidesExact()
+	if isHidden || v.rd != nil && v.rd.IsStart() || v.rd == nil && !v.node.ReadyWaiting {
+		return nil
+	}
+	return memo.Get(v.Memo, key{v.Step(v.At), v.node.ID, v.rd}, func() *cluster.ExactReady {
+		switch {
+		case v.rd == nil:
+			return v.ExactReadies.Waiting(v.At, v.node)
+		case v.taken != nil:
+			return v.ExactReadies.Taken(v.Ready[0].Step, v.taken, v.rd)
+		}
+		return v.ExactReadies.Taken(v.At, v.node, v.rd)
+	})
+}
+
+// hidesExact reports whether an open question hides the Ready. Unless the step is about it, that includes one that waits,
+// whose exact form says more than its summary.
+func (v *readyView) hidesExact() bool {
+	return v.isAskedFor() || v.rd == nil && v.wouldMislead() && !v.LessonDetail.HasExact()
+}
+
+// Columns of the pane.
+const (
+	exactIndent    = 3
+	glossWidth     = 27
+	maxGlossColumn = 66
+	// maxGlossShift is how far a long row can push a short gloss, instead of taking a second line.
+	maxGlossShift = 4
+	// minBesideWidth is the least width with a column for the glosses. In a narrower pane, a gloss can need its own line.
+	minBesideWidth = 72
+)
+
+// exactLine is a line of the pane.
+type exactLine struct {
+	// row is the index of its row. isFirst is set for the first line of the row.
+	row     int
+	isFirst bool
+	x       int
+	text    []paint.Piece
+	// hasGloss is set for the line with the row's gloss.
+	hasGloss bool
+}
+
+// exactPage is a Ready in the lines of a pane.
+type exactPage struct {
+	rows  cluster.ExactRows
+	lines []exactLine
+	// glossX is the column of the glosses, 0 if they stand at the right edge.
+	width, glossX int
+}
+
+// DrawExact draws the whole Ready, as raft has returned it.
+func DrawExact(f *frame.Frame, c grid.Canvas) {
+	v := newReadyView(f)
+	var right []paint.Piece
+	if v.rd != nil && !v.rd.Foreign && v.InProgress() && v.current() != view.NoStage {
+		right = []paint.Piece{paint.Label(v.T("next: ")), paint.In(paint.Accent, v.current().String())}
+	} else {
+		right = v.progress()
+	}
+	room := paint.TitleRoom(c.W(), right)
+	title := v.withCause(v.title(room), room)
+	if f.LessonDetail.HasExact() && f.Zoom == frame.NoPane && v.exact() != nil { // the summary above it has the name
+		title, right = []paint.Piece{paint.In(paint.Title, v.T("the same Ready, as raft returns it"))}, nil
+	}
+	body := paint.Heading(c, f.Focus == frame.FieldsPane, title, right...)
+	v.hitTitle(c)
+	lastRow, keys := body.Row(body.H()-1), v.exactKeys()
+	paint.WriteRight(lastRow, lastRow.W()-1, 0, keys...)
+	body = body.Sub(grid.Rect{W: body.W(), H: v.exactBodyRows(c.H())})
+	rd := v.exact()
+	if rd == nil {
+		v.drawNoExact(body)
+		return
+	}
+	page := v.fitExact(rd, body.W(), body.H())
+	if len(page.lines) > body.H() && keys == nil && body.H() > 1 {
+		body = body.Sub(grid.Rect{W: body.W(), H: body.H() - 1})
+	}
+	if top := v.drawExactLines(body, page); body.H() < c.H()-1 {
+		room := lastRow.W() - paint.Width(keys) - exactIndent - 1
+		paint.Write(lastRow, exactIndent, 0, exactIndent+room, v.nameHiddenLines(top, len(page.lines)-top-body.H(), room)...)
+	}
+}
+
+// nameHiddenLines counts the lines above and below the visible ones. Those below come first if only one number has room.
+func (v *readyView) nameHiddenLines(above, below, room int) (pieces []paint.Piece) {
+	if below > 0 {
+		pieces = v.MoreRows(below)
+	}
+	if above == 0 {
+		return pieces
+	}
+	earlier := v.MoreRows(above)
+	earlier[0].Text = v.Signs.Keys("↑")
+	if both := slices.Concat(earlier, text("  "), pieces); below <= 0 || paint.Width(both) <= room {
+		return both
+	}
+	return pieces
+}
+
+// hitTitle lets a click on the name of the Ready open or close its exact form.
+func (v *readyView) hitTitle(c grid.Canvas) {
+	name := grid.Rect{X: exactIndent, W: paint.Width(v.formatName()), H: 1}
+	v.HitClickOnly(frame.NoPane, c, name, frame.Item{Kind: frame.Press, Name: keyaction.ExactReady.Name()})
+}
+
+// ExactKeys returns the keys of the pane that the user has opened.
+func ExactKeys(f *frame.Frame) []frame.Hint {
+	hint := func(id keyaction.ID, usual, does string) frame.Hint {
+		return frame.Hint{Key: f.Key(id.Name(), usual), Does: does, Action: id.Name()}
+	}
+	choose, shut := hint(keyaction.Down, "↓", f.T("field")), hint(keyaction.ExactReady, "i", f.Within("key", "close"))
+	if f.Lesson != nil { // its own key "i" comes first
+		shut.Key = f.Key(keyaction.Leave.Name(), "esc")
+	}
+	switch {
+	case f.Focus != frame.FieldsPane:
+		return []frame.Hint{hint(keyaction.NextPane, "w", f.Within("key", "next pane")), shut}
+	case Exact(f) == nil:
+		return []frame.Hint{shut}
+	case f.Cursors[frame.FieldsPane].Kind == frame.ReadyField:
+		choose = hint(keyaction.Inspect, "enter", f.T("explain"))
+	}
+	return []frame.Hint{choose, hint(keyaction.Copy, "y", f.T("copy as Go")), shut}
+}
+
+// exactKeys returns the keys for the last row of the pane, nil if the bottom line has them.
+func (v *readyView) exactKeys() (pieces []paint.Piece) {
+	if !v.Exact.NamesKeys || v.NoKeys || v.Touch {
+		return nil
+	}
+	hints := ExactKeys(v.Frame)
+	if v.Exact.ByTicks && v.Lesson == nil && v.At > v.Oldest { // the box of the tick has no room for it
+		hints = slices.Insert(hints, 0, frame.Hint{Key: v.Key(keyaction.PreviousTick.Name(), ","), Does: v.T("tick back")})
+	}
+	for _, h := range hints {
+		pieces = append(pieces, paint.In(paint.Key, "  "+h.Key), paint.Label(" "+h.Does))
+	}
+	return pieces
+}
+
+// drawNoExact says why the pane has no Ready, unless its title does.
+func (v *readyView) drawNoExact(c grid.Canvas) {
+	switch {
+	case v.node == nil:
+	case v.hidesExact():
+		drawAskedFields(c)
+	case v.rd != nil:
+		paint.WriteWrapped(c, exactIndent, 0, paint.Dim, v.T("a start has stages, but no fields"))
+	case v.node.ReadyWaiting:
+		paint.WriteWrapped(c, exactIndent, 0, paint.Dim, v.T("? not known until it is taken"))
+	case v.Exact.ByTicks && !v.HasOpenQuestion:
+		paint.WriteWrapped(c, exactIndent, 0, paint.Text, v.F("%v has taken no Ready in tick %d.", v.node.ID, v.View().Tick))
+	case v.endsWithoutReady():
+		v.drawNoReady(c)
+	}
+}
+
+// fitExact returns the least folded form that fits, or else the most folded one. A user who selects rows can reach all fields.
+func (v *readyView) fitExact(rd *cluster.ExactReady, width, height int) *exactPage {
+	type key struct {
+		rd            *cluster.ExactReady
+		width, height int
+		most          cluster.ExactFold
+		unfolded      string
+	}
+	k := key{rd, width, height, cluster.ExactShortest, v.Exact.Unfolded}
+	switch {
+	case k.unfolded != "":
+		k.most = cluster.ExactWhole
+	case v.Focus == frame.FieldsPane && v.Cursors[frame.FieldsPane].Kind == frame.ReadyField:
+		k.most = cluster.ExactWithoutRepeats
+	}
+	return memo.Get(v.Memo, k, func() *exactPage {
+		for fold := cluster.ExactWhole; fold < k.most; fold++ {
+			if page := v.breakRows(rd.RowsWithin(fold, k.unfolded, height), width); page.rows != nil && len(page.lines) <= height {
+				return page
+			}
+		}
+		return v.breakRows(rd.Rows(k.most, k.unfolded), width)
+	})
+}
+
+// IsFolded reports whether the row of a path stands for several others, in a pane of that size.
+func IsFolded(f *frame.Frame, path string, pane grid.Rect) bool {
+	v := newReadyView(f)
+	rd := v.exact()
+	if rd == nil {
+		return false
+	}
+	rows := v.fitExact(rd, pane.W, v.exactBodyRows(pane.H)).rows
+	i := rows.Find(path)
+	return i >= 0 && rows[i].IsFold
+}
+
+// exactBodyRows returns the rows that a pane of that height has between its title and its keys.
+func (v *readyView) exactBodyRows(height int) int {
+	if v.exactKeys() != nil {
+		height--
+	}
+	return height - 1
+}
+
+// breakRows makes the lines of a pane of that width.
+func (v *readyView) breakRows(rows cluster.ExactRows, width int) *exactPage {
+	page := &exactPage{rows: rows, width: width}
+	if width >= minBesideWidth {
+		page.glossX = min(width-glossWidth, maxGlossColumn)
+	}
+	for i := range rows {
+		page.addRow(i, v.Say(rows[i].Note), grid.WidthUpTo(v.Say(rows[i].Gloss), width))
+	}
+	return page
+}
+
+// addRow adds the lines of a row whose gloss has a width.
+func (p *exactPage) addRow(i int, note string, gloss int) {
+	r, first := &p.rows[i], len(p.lines)
+	for _, line := range r.Lines(p.roomOf(r, gloss)) {
+		p.lines = append(p.lines, exactLine{row: i, x: exactIndent + line.X, text: paintFields(r, line.Fields)})
+	}
+	head, last := &p.lines[first], &p.lines[len(p.lines)-1]
+	if head.isFirst = true; p.glossX == 0 && r.Label != "" { // there is no room to align the values
+		head.x = exactIndent + r.LabelColumn() + grid.Width(r.Label) + 1
+	}
+	if note != "" {
+		last.text = append(last.text, paint.Label(note+" "))
+	}
+	if r.Stages != nil { // its place must also hold what has become of the field
+		gloss = max(gloss, glossWidth-exactIndent)
+	}
+	hasRoom := func(l *exactLine) bool { return l.x+paint.Width(l.text)+gloss < p.width }
+	switch {
+	case hasRoom(head):
+		head.hasGloss = true
+	case r.IsEmpty():
+	case p.glossX > 0:
+		head.hasGloss = true
+	case hasRoom(last):
+		last.hasGloss = true
+	default:
+		p.lines = append(p.lines, exactLine{row: i, x: exactIndent, hasGloss: true})
+	}
+}
+
+// roomOf returns the width for the names and the values of a row.
+func (p *exactPage) roomOf(r *cluster.ExactRow, gloss int) int {
+	usual := p.glossX - exactIndent - 1
+	switch canShift := p.glossX+maxGlossShift+gloss < p.width; {
+	case p.glossX == 0 || r.IsEmpty():
+		return p.width - exactIndent - 1
+	case canShift && len(r.Lines(usual+maxGlossShift)) == 1:
+		return usual + maxGlossShift
+	}
+	return usual
+}
+
+// paintFields returns the fields of a line, each with a blank after it.
+func paintFields(r *cluster.ExactRow, fields []cluster.ExactField) (pieces []paint.Piece) {
+	for _, f := range fields {
+		name, style := paint.Dim, paint.Strong
+		switch {
+		case r.IsUnused:
+			name, style = paint.Faint, paint.Faint
+		case f.Name == "Type" && r.Entry == nil && r.Message != nil:
+			style = paint.MessageStyle(r.Message)
+		case f.Name == "Reject" && !f.IsZero:
+			style = paint.Bad
+		case r.IsEmpty(), f.IsZero && r.Entry != nil:
+			style = paint.Dim
+		case f.Name == "" || f.Bytes != nil:
+			style = paint.Text
+		}
+		if f.Name != "" {
+			pieces = append(pieces, paint.In(name, f.Name+":"))
+		}
+		pieces = append(pieces, paint.In(style, f.Value), paint.Plain(" "))
+	}
+	return pieces
+}
+
+// drawExactLines draws the lines that fit, around the selected or the marked one. It returns the index of the first.
+func (v *readyView) drawExactLines(c grid.Canvas, page *exactPage) (top int) {
+	marks, near := v.markRows(page.rows)
+	firstLine := func(row int) int { return slices.IndexFunc(page.lines, func(l exactLine) bool { return l.row == row }) }
+	chosen := -1
+	if cursor := v.Cursors[frame.FieldsPane]; cursor.Kind == frame.ReadyField && v.Focus == frame.FieldsPane {
+		chosen = firstLine(page.rows.Find(cursor.Name))
+	}
+	top = v.List(c, frame.List{
+		Pane: frame.FieldsPane, Len: len(page.lines), Chosen: chosen, Near: firstLine(near),
+		Item: func(i int) frame.Item {
+			if l := &page.lines[i]; l.isFirst {
+				return frame.Item{Kind: frame.ReadyField, Node: v.ReadyNode(), Name: page.rows[l.row].Path}
+			}
+			return frame.Item{}
+		},
+		Draw: func(c grid.Canvas, i int) { v.drawExactLine(c, page, &page.lines[i], marks[page.lines[i].row]) },
+	})
+	if chosen >= 0 { // the cursor must not hide the mark of a stage
+		if m := marks[page.lines[chosen].row]; m.sign.Text != "" {
+			paint.Write(c, 0, chosen-top, exactIndent, paint.In(paint.AccentStrong, "▸"), m.sign)
+		}
+	}
+	return top
+}
+
+func (v *readyView) drawExactLine(c grid.Canvas, page *exactPage, l *exactLine, m exactMark) {
+	r := &page.rows[l.row]
+	if m.isInsideNext || m.isNext && !l.isFirst {
+		c.Text(1, 0, paint.Accent, "│")
+	}
+	if l.isFirst {
+		label := paint.Dim
+		switch {
+		case m.isNext:
+			label = paint.AccentStrong
+		case r.Depth == 0 && !r.IsEmpty():
+			label = paint.Title
+		}
+		paint.Write(c, 1, 0, exactIndent, m.sign)
+		c.Within(exactIndent+r.LabelColumn(), 0, c.W()-exactIndent-r.LabelColumn(), label, r.Label)
+	}
+	x := l.x + paint.Width(l.text)
+	paint.Write(c, l.x, 0, c.W(), l.text...)
+	if x = max(x, page.glossX); l.hasGloss && x < c.W() {
+		gloss := m.besideGloss(v.Say(r.Gloss), c.W()-x)
+		if r.IsEmpty() || r.IsUnused {
+			gloss[0].Style = paint.Faint
+		}
+		if page.glossX == 0 {
+			x = max(x, c.W()-1-paint.Width(gloss))
+		}
+		paint.Write(c, x, 0, c.W(), gloss...)
+	}
+}

@@ -1,0 +1,446 @@
+package ringview
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/view"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/logconflict"
+	"raftviz/ui/internal/pane/majority"
+	"raftviz/ui/internal/pane/notate"
+	"raftviz/ui/internal/pane/traffic"
+)
+
+// This file chooses the indexes that get a column in the logs. All others are folded.
+
+// slot is a column of the logs: one index, a run of no-op entries, or a fold.
+type slot struct {
+	view.Span
+	width  int
+	isFold bool
+	// text is that of the entry sample. Most logs have the same entry.
+	sample *raftpb.Entry
+	text   string
+}
+
+// ruler has the columns that all logs share.
+type ruler struct {
+	*picture
+	// logs are the nodes whose logs are known, and last is their highest index.
+	logs []*view.Node
+	last uint64
+	runs view.Folds
+	// borders are the indexes at which the logs or the progress differ.
+	borders []uint64
+	// conflicts has the first index at which a log conflicts, by its node.
+	conflicts map[view.NodeID]uint64
+	// lacksRoomForWord is set once a conflict is drawn with only its sign.
+	lacksRoomForWord bool
+	// hasShortFolds is set if the marked entries of a lesson need the room of the indexes in the folds.
+	hasShortFolds bool
+	// lacksRoomForMarks is set if that room is not enough. A membership change then has only its position.
+	lacksRoomForMarks bool
+	// contentWidth is the most columns for the content of an entry.
+	contentWidth int
+	// open has the slots that are no folds, in their order.
+	open []slot
+	// wordWidth is the room behind the entries for the words "conflict" or "not saved".
+	wordWidth int
+	// unsaved has the entries for whose words a row had no room.
+	unsaved []unsavedEntries
+}
+
+func showsLog(n *view.Node) bool {
+	return logconflict.ShowsLog(n) && (n.Up || !n.HidesFiles() && !n.Removed)
+}
+
+// newRuler returns a ruler of at most width columns, with the entries that must not be folded, and then the newest ones.
+func (p *picture) newRuler(width int) *ruler {
+	r := &ruler{picture: p, logs: slices.DeleteFunc(slices.Clone(p.nodes), func(n *view.Node) bool { return !showsLog(n) })}
+	if len(r.logs) == 0 || !p.LessonDetail.HasLogs() {
+		return r
+	}
+	for _, n := range r.logs {
+		r.last = max(r.last, n.Log.Last())
+	}
+	r.findConflicts()
+	subjects := r.findSubjects()
+	r.borders = r.findBorders()
+	r.runs = p.View().FoldLogs(r.logs, subjects...)
+	if r.Lesson == nil {
+		subjects = r.keepContents(subjects, width)
+	}
+	r.wordWidth = r.measureWords(subjects, width)
+	width -= r.wordWidth
+	if !r.unfoldSubjects(subjects, width, 0) && r.Lesson != nil {
+		r.hasShortFolds = true
+		r.lacksRoomForMarks = !r.unfoldSubjects(r.dropMissing(r.markedIndexes()), width, 0)
+		r.unfoldSubjects(subjects, width, 0)
+	}
+	r.unfoldNewest(width)
+	return r
+}
+
+// keepContents returns the first subjects, as many as have room with their contents. It returns all if not even one has.
+func (r *ruler) keepContents(subjects []uint64, width int) []uint64 {
+	if len(r.conflicts) > 0 {
+		width -= grid.Width(conflictSign)
+	}
+	for count := len(subjects); count > 0; count-- {
+		if r.unfoldSubjects(subjects[:count], width, shortContent) {
+			return subjects[:count]
+		}
+	}
+	return subjects
+}
+
+// measureWords returns the room for the words behind the entries, as far as the subjects keep their contents.
+func (r *ruler) measureWords(subjects []uint64, width int) int {
+	if room := r.measureUnsaved(); r.isSaving() && r.unfoldSubjects(subjects, width-room, shortContent) {
+		return room
+	}
+	if len(r.conflicts) == 0 {
+		return 0
+	}
+	if room := grid.Width(r.T("conflict")); r.unfoldSubjects(subjects, width-room, shortContent) {
+		return room
+	}
+	return grid.Width(conflictSign)
+}
+
+func (r *ruler) measureUnsaved() int { return 1 + grid.Width(r.T("not saved")) }
+
+// shortContent is the least width at which the content of an entry still says something.
+const shortContent = 6
+
+// unfoldSubjects gives columns to some indexes. It cuts their contents as far as they need it, but not below leastContent.
+// It reports whether all have a column.
+func (r *ruler) unfoldSubjects(subjects []uint64, width, leastContent int) (hasAll bool) {
+	for _, contentWidth := range [...]int{max(width/4, 14), 10, shortContent, 0} {
+		if hasAll || contentWidth < leastContent {
+			break
+		}
+		r.open, r.contentWidth, hasAll = nil, contentWidth, true
+		for _, index := range subjects {
+			hasAll = r.unfold(index, width) && hasAll
+		}
+	}
+	return hasAll
+}
+
+// findSubjects returns the indexes that must not be folded, the most important first.
+func (r *ruler) findSubjects() (indexes []uint64) {
+	indexes = append(r.markedIndexes(), r.indexesOfQuestion()...)
+	if !isPlain(r.Frame) {
+		// A node that replays its log would unfold the founders, which all logs share.
+		ofCaption := slices.DeleteFunc(r.indexesOfCaption(), func(index uint64) bool { return !r.isWorthAColumn(index) })
+		indexes = slices.Concat(indexes, []uint64{r.findChange(), r.firstConflict()}, ofCaption)
+	}
+	if r.isWorthAColumn(r.last) {
+		indexes = append(indexes, r.last)
+	}
+	if missing := r.firstMissing(); missing <= r.last && r.anyEntry(missing) == nil && r.isWorthAColumn(missing-1) {
+		indexes = append(indexes, missing-1) // then the gap between a log and a compaction has its own column
+	}
+	return r.dropMissing(indexes)
+}
+
+// dropMissing removes the indexes that no log has.
+func (r *ruler) dropMissing(indexes []uint64) []uint64 {
+	return slices.DeleteFunc(indexes, func(index uint64) bool { return r.anyEntry(index) == nil })
+}
+
+// indexesOfQuestion returns the entries whose terms can decide a question about the selected node's Ready: those that the
+// messages to it name, and its last one.
+func (r *ruler) indexesOfQuestion() (indexes []uint64) {
+	n := r.View().Node(r.Selected)
+	if n == nil || r.Lesson == nil || !r.Lesson.AsksForReady || r.Lesson.Away {
+		return nil
+	}
+	asked := r.At
+	if r.Lesson.Ran {
+		asked = max(r.Lesson.Since, r.Oldest)
+	}
+	for _, m := range r.Step(asked).View.Messages {
+		if m.To == n.ID {
+			indexes = append(indexes, m.Index)
+		}
+	}
+	return append(indexes, n.Log.Last())
+}
+
+// findChange returns the index of the newest membership change that a running node has yet to apply, or that the shown Ready
+// applies. It is 0 for none.
+func (r *ruler) findChange() (index uint64) {
+	for _, n := range r.logs {
+		if first := max(n.Applied+1, n.Log.First()); n.Up && first <= n.Log.Last() && !n.Unknown.Has(view.FactApplied) {
+			_, last := r.notation.SurveyLog(n.Log, view.Span{First: first, Last: n.Log.Last()})
+			index = max(index, last)
+		}
+	}
+	if r.ReadyOwner() != nil && r.ShownReady() != nil && traffic.IsReadyCurrent(r.Frame) {
+		_, last := r.notation.Survey(r.ShownReady().CommittedEntries)
+		index = max(index, last)
+	}
+	if !r.isWorthAColumn(index) {
+		return 0
+	}
+	return index
+}
+
+// indexesOfCaption returns the entries that the shown step is about. The result can have 0 for none.
+func (r *ruler) indexesOfCaption() (indexes []uint64) {
+	n := r.ReadyOwner()
+	if n == nil || r.Tick != nil || r.isStillPage() {
+		return nil
+	}
+	addLast := func(entries []raftpb.Entry) {
+		if len(entries) > 0 {
+			indexes = append(indexes, entries[len(entries)-1].Index)
+		}
+	}
+	if m := r.Step(r.At).Message; m != nil && m.Type == raftpb.MsgAppResp && !m.Reject {
+		indexes = append(indexes, m.Index)
+	} else if m != nil {
+		addLast(m.LogEntries())
+	}
+	if n.ReadyWaiting && !r.InProgress() {
+		if n.Commit > n.Applied {
+			indexes = append(indexes, n.Commit)
+		}
+	} else if rd := r.ShownReady(); rd != nil && traffic.IsReadyCurrent(r.Frame) {
+		addLast(rd.Entries)
+		addLast(rd.CommittedEntries)
+	}
+	return indexes
+}
+
+// firstConflict returns the first index at which a log has a conflict, or at which two logs differ. It is 0 for none.
+func (r *ruler) firstConflict() uint64 {
+	first, _, _ := logconflict.FirstDifference(r.logs)
+	for _, index := range r.conflicts {
+		first = min(cmp.Or(first, index), index)
+	}
+	return first
+}
+
+// findConflicts notes the logs that have a conflict. An open question may ask for them.
+func (r *ruler) findConflicts() {
+	r.conflicts = map[view.NodeID]uint64{}
+	for _, n := range r.logs {
+		if index := logconflict.First(r.View(), n, r.leader()); index != 0 && !r.HasOpenQuestion && !isPlain(r.Frame) {
+			r.conflicts[n.ID] = index
+		}
+	}
+}
+
+func (p *picture) leader() *view.Node { return p.View().Node(p.View().Leader()) }
+
+// anyEntry returns an entry with an index, by preference a client's write. It returns nil if no log has one.
+func (r *ruler) anyEntry(index uint64) (found *raftpb.Entry) {
+	for _, n := range r.logs {
+		if e := n.Log.Entry(index); found == nil || isWrite(e) {
+			found = e
+		}
+	}
+	return found
+}
+
+// isWorthAColumn is false for the entries that add the first members. A beginner sees only the writes of clients.
+func (r *ruler) isWorthAColumn(index uint64) bool {
+	e := r.anyEntry(index)
+	if isPlain(r.Frame) {
+		return isWrite(e)
+	}
+	return e != nil && (!r.View().IsBootstrapTerm(e.Term) || e.Type == raftpb.EntryNormal)
+}
+
+// unfoldNewest gives columns to the entry of the quorum and to the newest ones, until width is used up.
+func (r *ruler) unfoldNewest(width int) {
+	if lead := r.leader(); lead != nil && r.last > 0 {
+		if next := majority.Of(lead).Next; r.isWorthAColumn(next) {
+			r.unfold(next, width)
+		}
+	}
+	r.unfoldBorders(width)
+	for index := r.last; r.anyEntry(index) != nil; index = r.runs.Around(index).First - 1 {
+		if r.isWorthAColumn(index) && !r.unfold(index, r.widthForOld(index, width)) {
+			return
+		}
+	}
+}
+
+// firstMissing returns the first index that some log lacks.
+func (r *ruler) firstMissing() uint64 {
+	last := r.last
+	for _, n := range r.logs {
+		last = min(last, n.Log.Last())
+	}
+	return last + 1
+}
+
+// widthForOld returns the width within which an old entry gets a column. A no-op entry that all logs have never takes the room
+// of the words, so that it does not come back after each put.
+func (r *ruler) widthForOld(index uint64, width int) int {
+	if !r.isToldByText() && index < r.firstMissing() && len(r.anyEntry(index).Data) == 0 {
+		return width + r.wordWidth - max(r.wordWidth, r.measureUnsaved())
+	}
+	return width
+}
+
+// unfold gives an index a column if the ruler then fits in width, and reports whether it has one.
+func (r *ruler) unfold(index uint64, width int) bool {
+	s := slot{Span: r.runs.Around(index)}
+	at, isOpen := slices.BinarySearchFunc(r.open, s, func(a, b slot) int { return cmp.Compare(a.First, b.First) })
+	if isOpen {
+		return true
+	}
+	s.width = measureIndexes(s.Span)
+	for _, n := range r.logs {
+		if e := n.Log.Entry(s.Last); e != nil && !logconflict.IsSame(e, s.sample) {
+			s.sample, s.text = e, r.formatEntry(e, s)
+			s.width = max(s.width, grid.Width(s.text)+len("[]"))
+		}
+	}
+	r.open = slices.Insert(r.open, at, s)
+	if r.width() > width {
+		r.open = slices.Delete(r.open, at, at+1)
+		return false
+	}
+	return true
+}
+
+// appendSlots appends all columns: the open ones, and the folds around them.
+func (r *ruler) appendSlots(all []slot) []slot {
+	next := uint64(1)
+	foldUpTo := func(last uint64) {
+		fold := slot{Span: view.Span{First: next, Last: last}, isFold: true}
+		if next <= last && (!isPlain(r.Frame) || r.mayHaveWrite(fold.Span)) {
+			fold.width = r.measureFold(fold.Span)
+			all = append(all, fold)
+		}
+	}
+	for _, s := range r.open {
+		foldUpTo(s.First - 1)
+		all, next = append(all, s), s.Last+1
+	}
+	foldUpTo(r.last)
+	return all
+}
+
+// mayHaveWrite reports whether a span has a client's write, or an entry that is compacted.
+func (r *ruler) mayHaveWrite(s view.Span) bool {
+	for index := s.Last; index >= s.First; index = r.runs.Around(index).First - 1 {
+		if e := r.anyEntry(index); e == nil || isWrite(e) {
+			return true
+		}
+	}
+	return false
+}
+
+// width returns the number of columns.
+func (r *ruler) width() (width int) {
+	var room [24]slot
+	for _, s := range r.appendSlots(room[:0]) {
+		width += s.width
+	}
+	return width
+}
+
+// usedWidth returns the columns of the entries, and of the words behind them.
+func (r *ruler) usedWidth() int { return r.width() + r.wordWidth }
+
+// measureFold returns the width of a fold. A log whose snapshot ends in it has a shade and a later first index.
+func (r *ruler) measureFold(s view.Span) int {
+	if isPlain(r.Frame) {
+		return grid.Width("░[…]")
+	}
+	width := measureIndexes(s)
+	for _, n := range r.logs {
+		own := 0
+		if n.Log.First() > s.First {
+			own = grid.Width("░")
+		}
+		for _, part := range splitFold(n, s) {
+			if part.First <= part.Last {
+				own += r.measurePart(n.Log, part) + len("[]")
+			}
+		}
+		width = max(width, own)
+	}
+	return width
+}
+
+// splitFold returns the indexes that a node has of a fold: those that it knows as committed, and the others. An empty part has
+// a First above its Last.
+func splitFold(n *view.Node, s view.Span) [2]view.Span {
+	first, last := max(s.First, n.Log.First()), min(s.Last, n.Log.Last())
+	return [2]view.Span{{First: first, Last: min(last, n.Commit)}, {First: max(first, n.Commit+1), Last: last}}
+}
+
+// formatFold returns "1-5", or the position of a single entry.
+func (r *ruler) formatFold(log *view.Log, s view.Span) string {
+	if r.hasShortFolds {
+		return "…"
+	}
+	if s.First == s.Last {
+		return notate.Position(log.Term(s.Last), s.Last)
+	}
+	return notate.Indexes(s)
+}
+
+// measurePart returns the width of formatFold. It makes no text, because a frame tries many folds.
+func (r *ruler) measurePart(log *view.Log, s view.Span) int {
+	switch {
+	case r.hasShortFolds:
+		return 1
+	case s.First == s.Last:
+		return countDigits(log.Term(s.Last)) + len("/") + countDigits(s.Last)
+	}
+	return measureIndexes(s)
+}
+
+func countDigits(n uint64) int {
+	var room [20]byte
+	return len(strconv.AppendUint(room[:0], n, 10))
+}
+
+// measureIndexes returns the width of notate.Indexes.
+func measureIndexes(s view.Span) int {
+	if s.First == s.Last {
+		return countDigits(s.Last)
+	}
+	return countDigits(s.First) + len("-") + countDigits(s.Last)
+}
+
+// formatEntry returns the text of a cell. A beginner's cell keeps a column for its sign.
+func (r *ruler) formatEntry(e *raftpb.Entry, s slot) string {
+	switch {
+	case logconflict.IsSame(e, s.sample):
+		return s.text
+	case isPlain(r.Frame):
+		return r.formatWrite(e, r.contentWidth) + "  "
+	case s.Len() > 1:
+		return notate.Run(e.Term, s.Span)
+	}
+	width := r.contentWidth
+	if isChange := e.Type != raftpb.EntryNormal; isChange && width > 0 { // the other entries are cut or folded first
+		width = maxWriteWidth
+	} else if isChange && !r.lacksRoomForMarks {
+		width = len("learner n1")
+	}
+	return strings.TrimSpace(notate.Position(e.Term, e.Index) + " " + r.formatContent(e, min(width, maxWriteWidth)))
+}
+
+// formatContent returns "" if nothing of an entry's content fits.
+func (r *ruler) formatContent(e *raftpb.Entry, width int) string {
+	if text := notate.RowContent(r.Frame, e, view.Span{First: e.Index, Last: e.Index}, width); grid.Width(text) <= width {
+		return text
+	}
+	return ""
+}

@@ -1,0 +1,148 @@
+// Package spacetime draws the cluster as a space-time diagram, the way people draw Raft on a
+// whiteboard: a lane for each node, an arrow for each message, and time runs downwards.
+//
+// An arrow goes down beside the lane of its sender, on a track, until the row in which the message
+// arrives. From there it goes to the receiver.
+//
+// A builder turns steps into a diagram of rows, marks and arrows, without the messages that are folded. choose selects the rows that the
+// pane shows. A picture draws these rows on a sheet, where lines that meet are joined, and copies
+// the sheet to the screen.
+package spacetime
+
+import (
+	"strings"
+
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/views/faultrow"
+	"raftviz/ui/paint"
+	"raftviz/ui/screen/keyaction"
+)
+
+// Sizes in columns and rows.
+const (
+	minPanelWidth = 116 // the least width of a pane with a panel beside the diagram
+	panelWidth    = 36
+	panelRows     = 4  // the height of a panel below the diagram
+	minKeyHeight  = 12 // the least height of a diagram that gives rows to the signs and the faults
+	readableLane  = 15 // the least width of a lane whose arrows have room for a label
+)
+
+// Draw draws the diagram, and a panel that describes the selected item. If nothing is selected, the
+// panel describes the current step.
+func Draw(f *frame.Frame, c grid.Canvas) {
+	title := []paint.Piece{paint.In(paint.Title, f.T("space-time"))}
+	notes, colours := drawBody(f, c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1}))
+	if notes != "" {
+		title = append(title, paint.Label(" "+notes))
+	}
+	paint.Heading(c, f.Focus == frame.SpaceTimePane, title, paint.Beside(c.W(), title, colours...)...)
+}
+
+// drawBody draws everything below the heading, and returns the notes for the title.
+func drawBody(f *frame.Frame, body grid.Canvas) (notes string, colours []paint.Piece) {
+	lanes := len(f.Nodes())
+	body, panel := split(body, lanes, f.Cursors[frame.SpaceTimePane])
+	var keyRow grid.Canvas
+	if hasSpareRows := body.H() >= minKeyHeight && f.Lesson == nil; hasSpareRows { // a lesson has its own row of faults
+		if panel.H() <= panelRows {
+			body, keyRow = takeLastRow(body)
+		}
+		if faultrow.HasCut(f.View()) {
+			var faults grid.Canvas
+			body, faults = takeLastRow(body)
+			faults.Within(3, 0, faults.W()-3, paint.Warn, faultrow.Network(f, "║"))
+		}
+	}
+	rows := body.H() - 1
+	if rows < 1 {
+		return "", nil
+	}
+	left := newGutter(f, body.W())
+	if body.W() < left.width+4*lanes {
+		body.Text(3, 0, paint.Dim, grid.ClipWords(f.F("the pane is too narrow for all nodes; %s zooms", f.Key(keyaction.Zoom.Name(), "z")), body.W()-3))
+		return "", nil
+	}
+	p := newPicture(f, body.W()-left.width, rows)
+	p.draw()
+	p.names(body.Sub(grid.Rect{X: left.width, W: p.w, H: 1}))
+	used := p.show(body.Sub(grid.Rect{X: left.width, Y: 1, W: p.w, H: rows}))
+	left.draw(p, body)
+	p.fade(body)
+	p.addHitAreas(body, left.width)
+	signs := used.signs(f)
+	p.describe(panel, signs)
+	drawKey(f, keyRow, signs)
+	return p.omissions(), used.colours(f)
+}
+
+func takeLastRow(c grid.Canvas) (rest, row grid.Canvas) {
+	return c.Sub(grid.Rect{W: c.W(), H: c.H() - 1}), c.Row(c.H() - 1)
+}
+
+// omissions says what the diagram leaves out.
+func (p *picture) omissions() (notes string) {
+	f := p.f
+	if p.lo == 0 && p.from > 0 { // the steps that a screen may read do not fill the pane
+		notes = f.F("from step %d on ", p.from)
+	}
+	switch {
+	case f.NoKeys:
+	case f.Unfolded:
+		notes += f.F("(key %s folds) ", f.Key(keyaction.Unfold.Name(), "O"))
+	case p.hasFolds():
+		notes += f.F("(key %s unfolds) ", f.Key(keyaction.Unfold.Name(), "O"))
+	}
+	if !f.NoKeys && !f.Touch && p.hidesLabels() {
+		notes += f.F("(%s shows all labels) ", f.Key(keyaction.Up.Name(), "↑"))
+	}
+	return strings.TrimSpace(notes)
+}
+
+// split divides the pane between the diagram and the panel. In a wide pane, the panel is at the
+// right. Otherwise it is below the diagram if an item is selected and there are enough rows. If
+// not, it is empty.
+func split(c grid.Canvas, lanes int, selected frame.Item) (diagram, panel grid.Canvas) {
+	w, h := c.W(), c.H()
+	if w >= minPanelWidth && w-panelWidth-gutterWidth >= lanes*readableLane {
+		return c.Sub(grid.Rect{W: w - panelWidth - 2, H: h}), c.Sub(grid.Rect{X: w - panelWidth, W: panelWidth, H: h})
+	}
+	if selected.Kind == frame.Nothing || h < 12 {
+		return c, c.Sub(grid.Rect{})
+	}
+	return c.Sub(grid.Rect{W: w, H: h - panelRows}), c.Sub(grid.Rect{Y: h - panelRows, W: w, H: panelRows})
+}
+
+// names writes above each lane the name of its node, and the node's term before the first row. It adds a later one: "term 1→2".
+func (p *picture) names(c grid.Canvas) {
+	for i, id := range p.lanes {
+		x, style := p.x[i]-1, paint.Strong
+		if id == p.f.Selected {
+			style = paint.AccentStrong
+			c.Text(x-1, 0, style, "┏")
+		}
+		x = c.Within(x, 0, p.gap, style, p.f.Node(id))
+		if n := p.nodeBefore(id); n != nil {
+			room := min(p.x[i]-2+p.gap, c.W()) - x - 1
+			term := number(n.Term)
+			if now := p.f.View().Node(id); now != nil && now.Term > n.Term {
+				term += "→" + number(now.Term)
+			}
+			c.Text(x+1, 0, paint.TermFilled(n.Term), grid.Fit(room, p.f.T("term")+" "+term, "t"+term, "t"+number(n.Term), ""))
+		}
+	}
+}
+
+// fade draws everything below the current step faintly. In a recording, the later steps are as interesting as
+// the earlier ones.
+func (p *picture) fade(c grid.Canvas) {
+	if p.f.Recorded() {
+		return
+	}
+	for r := p.lo; r < p.hi-1; r++ {
+		if p.rows[r].kind == present {
+			y := p.y(r) + 2
+			c.Sub(grid.Rect{Y: y, W: c.W(), H: c.H() - y}).Restyle(func(s grid.Style) grid.Style { return paint.Faint | s&grid.Highlight })
+		}
+	}
+}

@@ -1,0 +1,10 @@
+package lessonview
+
+import (
+	"os"
+	"testing"
+
+	"raftviz/cluster/labtest"
+)
+
+func TestMain(m *testing.M) { os.Exit(labtest.MainInMemory(m)) }

@@ -1,0 +1,196 @@
+package pictures
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net/url"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"raftviz/cluster/disk"
+	"raftviz/cluster/say"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/lang"
+	"raftviz/ui/lessons"
+	"raftviz/ui/lessons/lessonstate"
+	"raftviz/ui/screen"
+	"raftviz/walkthrough"
+)
+
+// This file draws lessons without a terminal.
+
+// ExportLesson writes a lesson for readers without the program. If the name `to` ends in .html, it writes one HTML file:
+// see handout. Otherwise `to` is a directory, which ExportLesson creates if needed. The text goes to NAME.md, and the
+// screen after each step to NAME-01.svg, NAME-02.svg and so on. If withText is set, the pictures include the text of the
+// step. If a check of the lesson fails, ExportLesson returns the error and writes nothing. It ignores Script and Node.
+func (p Picture) ExportLesson(ctx context.Context, l *walkthrough.Lesson, withText, answers bool, to string) error {
+	one := filepath.Ext(to) == ".html"
+	switch {
+	case one || answers:
+	case l.Withholds:
+		return say.Errorf("%q does not end in .html; a lesson with withhold needs --no-answers=false for a folder", to)
+	default:
+		return say.Errorf("%q does not end in .html; --no-answers writes only HTML files", to)
+	}
+	inputs, text := []string{l.File, "-"}, filepath.Join(to, l.Name+".md")
+	if err := disk.CheckOutput(text, inputs...); err != nil {
+		return err
+	}
+	if namesDocument(to) {
+		return say.Errorf("%q is not a kind of file that walk export writes; give FILE.html, which a browser can print as PDF, or a folder", to)
+	}
+	if _, err := walkthrough.Open(text, nil); err == nil {
+		return say.Errorf("%s: the handout would replace this lesson; give another folder", text)
+	}
+	if err := l.Check(ctx); err != nil {
+		return err
+	}
+	pictures, results, err := p.drawLesson(l, withText, answers)
+	if err := cmp.Or(err, ctx.Err()); err != nil {
+		return err
+	}
+	l, right := withOutputs(l, results), make([]int, len(results))
+	for i, r := range results {
+		right[i] = r.Right.Number(l.Steps[i].Question)
+	}
+	if one {
+		page, err := handout(p.Language, l, pictures, right, answers)
+		if err != nil {
+			return err
+		}
+		return disk.WriteOutput(to, page, inputs...)
+	}
+	if err := os.MkdirAll(to, 0o755); err != nil {
+		return err
+	}
+	picture := func(step int) string { return fmt.Sprintf("%s-%02d.svg", l.Name, step+1) }
+	link := func(step int) string { return url.PathEscape(picture(step)) }
+	earlier, _ := os.ReadFile(text)
+	for i := range pictures {
+		if err := checkExported(filepath.Join(to, picture(i)), earlier, link(i)); err != nil {
+			return err
+		}
+	}
+	if err := checkExported(text, earlier, link(0)); err != nil {
+		return err
+	}
+	for i, svg := range pictures {
+		if err := disk.WriteOutput(filepath.Join(to, picture(i)), []byte(svg), inputs...); err != nil {
+			return err
+		}
+	}
+	return disk.WriteOutput(text, []byte(l.HandoutIn(say.Printer{Translate: lang.Of(l.Language).T}, right, link)), inputs...)
+}
+
+// checkExported refuses to replace a file, unless it belongs to an earlier export. The text of that export then has the link.
+func checkExported(path string, text []byte, link string) error {
+	if _, err := os.Lstat(path); err == nil && !bytes.Contains(text, []byte("]("+link+")\n")) {
+		return say.Errorf("%s: the handout would replace this file; give another folder", path)
+	}
+	return nil
+}
+
+// drawLesson returns a picture of the panes after each step, and the result of each step.
+// Without answers, the picture of a question or a task shows its beginning.
+func (p Picture) drawLesson(l *walkthrough.Lesson, withText, answers bool) (pictures []string, results []lessonstate.Result, err error) {
+	h, err := p.startLesson(l)
+	if err != nil {
+		return nil, nil, err
+	}
+	defer func() { err = errors.Join(err, h.Close()) }()
+	h.HideKeys()
+	lesson := h.Mode()
+	for i := range l.Steps {
+		h.goTo(h.Model, lessonstate.Position{Step: i, Ran: true})
+		if len(h.walk.Done) <= i {
+			return nil, nil, errors.New(h.Status().Note)
+		}
+		if asks := l.Steps[i].Task != nil || l.Steps[i].Question != nil; asks && !answers {
+			h.goTo(h.Model, lessonstate.Position{Step: i})
+		}
+		if !withText {
+			h.SwitchTo(withoutText{screen.Lab(), h.walk})
+		}
+		pictures = append(pictures, panesOf(h.Draw(), h.Layout(), withText).SVG(p.look()))
+		h.SwitchTo(lesson)
+		results = append(results, h.walk.Done[i])
+	}
+	return pictures, results, nil
+}
+
+// withoutText is the mode of a picture that has only the cluster of a lesson.
+type withoutText struct {
+	screen.Mode
+	walk *lessonstate.Walk
+}
+
+// Show makes the frame a slide with an empty text, which keeps the marks.
+func (w withoutText) Show(m *screen.Model, f *frame.Frame) {
+	w.walk.Conceal(f)
+	f.Lesson = w.walk.Shown(m.Language, false)
+	bare := *f.Lesson.Step
+	bare.Question, bare.Task = nil, nil
+	f.Lesson.Step, f.Lesson.Presented, f.Lesson.HidesText = &bare, true, true
+	w.Mode.Show(m, f)
+}
+
+// panesOf returns the panes of a screen without the status and the rows around them, which can name keys.
+func panesOf(whole *grid.Grid, l frame.Layout, withText bool) *grid.Grid {
+	top, bottom := l.Lesson.Bottom(), l.Faults.Bottom()
+	if withText {
+		top = l.Lesson.Y
+	}
+	if bottom == l.Status.Bottom() && l.Status.W == l.Screen.W {
+		bottom = l.Status.Y
+	}
+	whole.Canvas().Sub(l.Status).Clear()
+	return whole.Rows(top, bottom)
+}
+
+// withOutputs returns a copy of a lesson in which the text of each step ends with what its commands have printed, as on
+// the screen.
+func withOutputs(l *walkthrough.Lesson, results []lessonstate.Result) *walkthrough.Lesson {
+	printed := *l
+	printed.Steps = slices.Clone(l.Steps)
+	for i := range printed.Steps {
+		s := &printed.Steps[i]
+		if s.HidesOutput {
+			continue
+		}
+		s.After = slices.Concat(s.After, say.Each(results[i].Outputs, codeBlock))
+	}
+	return &printed
+}
+
+func codeBlock(text string) walkthrough.Block {
+	span := walkthrough.Span{Text: strings.TrimRight(text, "\n"), Style: walkthrough.Literal}
+	return walkthrough.Block{Kind: walkthrough.Code, Spans: []walkthrough.Span{span}}
+}
+
+// headlessLesson is a screen without a terminal that shows a lesson.
+type headlessLesson struct {
+	screen.Headless
+	walk *lessonstate.Walk
+	// goTo shows a position of the lesson.
+	goTo func(m *screen.Model, p lessonstate.Position)
+}
+
+// startLesson returns a screen at the first step of a lesson. The caller closes it.
+func (p Picture) startLesson(l *walkthrough.Lesson) (*headlessLesson, error) {
+	progress, err := walkthrough.OpenProgress("")
+	if err != nil {
+		return nil, err
+	}
+	o, goTo := lessons.Drive(lessons.Walk{Lesson: l, Progress: progress})
+	h, err := p.newScreen(o)
+	if err != nil {
+		return nil, err
+	}
+	return &headlessLesson{h, h.Mode().Lesson(), goTo}, nil
+}

@@ -1,0 +1,204 @@
+package screen
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftviz/cluster"
+	"raftviz/cluster/command"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+	"raftviz/ui/internal/pane/offer"
+	"raftviz/ui/screen/keyaction"
+)
+
+// This file lets the user choose the arguments of a command from menus.
+
+// tickCounts are the numbers of ticks on offer.
+var tickCounts = []string{"1", "2", "3", "5", "10", "20", "30", "50", "100"}
+
+// clockSpeeds are the speeds of a clock on offer.
+var clockSpeeds = []string{"50%", "25%", "10%", "0%", "100%", "200%", "500%"}
+
+// timeouts returns election timeouts from raft's whole range, Election..2*Election-1.
+func timeouts(s cluster.Settings) (all []string) {
+	count := min(s.Election, maxTimeouts)
+	for i := range count {
+		all = append(all, strconv.Itoa(s.Election+i*(s.Election-1)/max(count-1, 1)))
+	}
+	return all
+}
+
+// maxTimeouts is the number of timeouts with the default settings.
+const maxTimeouts = 10
+
+// crashStages returns the names of the stages that a node runs for a Ready.
+func crashStages(s cluster.Settings) []string {
+	stages := view.Stages()
+	if s.Async {
+		stages = append(slices.DeleteFunc(stages, func(s view.Stage) bool { return s == view.Advance }), view.SendResponses, view.ReportApplied)
+	}
+	return say.Each(stages, view.Stage.String)
+}
+
+// byTaps returns the items of a key's menu for a touch screen.
+func byTaps(m *Model, items []Item) []Item {
+	return say.Each(items, func(it Item) Item {
+		it.Key = ""
+		return withArguments(m, it)
+	})
+}
+
+// withArguments replaces an item that needs arguments by the menu of the usual ones, if it has any.
+func withArguments(m *Model, it Item) Item {
+	switch {
+	case it.disabled != "" || m.mode.WhyForbidden(m, it.Line) != "":
+	case it.groupLine != nil:
+		return groupMenu(m, it.Does, it.groupLine, nil)
+	case it.endings != nil:
+		return withEndings(m, it)
+	}
+	return it
+}
+
+// withEndings returns the menu of the commands that complete an item.
+func withEndings(m *Model, it Item) Item {
+	items := say.Each(it.endings, func(end string) Item { return Item{Does: end, Line: it.Line + end} })
+	if keys := findFreeLetters(m, it); !m.appearance.touch {
+		for i := range min(len(items), len(keys)) {
+			items[i].Key = keys[i : i+1]
+		}
+	}
+	return submenu(m, it.Does, append(items, typedItem(m, it.Line))...)
+}
+
+// findFreeLetters returns the keys for the endings of an item. No word that the user may type instead begins with one of them.
+func findFreeLetters(m *Model, it Item) string {
+	words := slices.Concat(it.endings, command.Complete(it.Line, m.view()))
+	return strings.Map(func(letter rune) rune {
+		if slices.ContainsFunc(words, func(word string) bool { return strings.HasPrefix(word, string(letter)) }) {
+			return -1
+		}
+		return letter
+	}, "abcdefghilmoprstuvwxyz") // n begins the name of a node, and j, k and q are keys of all menus
+}
+
+// typedItem opens the prompt with the beginning of a command. Typing in its menu does that too.
+func typedItem(m *Model, line string) Item {
+	return Item{Does: m.T("type something else"), Line: line, Complete: true, takesTyping: true}
+}
+
+// groupLine returns a command for some nodes. chosen and others are lists such as "1,2".
+type groupLine func(chosen, others string) string
+
+func settleLine(chosen, _ string) string         { return "settle " + chosen }
+func partitionLine(chosen, others string) string { return "partition " + chosen + " | " + others }
+
+// groupMenu lets the user choose some of the nodes, one at a time. The item after them runs the command.
+func groupMenu(m *Model, title string, line groupLine, chosen []string) Item {
+	var items []Item
+	var in, out []string
+	reopen := func(m *Model, chosen []string, at int) {
+		groupMenu(m, title, line, chosen).Act(m)
+		m.overlay.(*Menu).At = at
+	}
+	for i, n := range m.view().Nodes {
+		word := m.view().Word(n.ID)
+		sign, next := "○ ", append(slices.Clone(chosen), word)
+		if slices.Contains(chosen, word) {
+			sign, next = "✓ ", slices.DeleteFunc(next, func(w string) bool { return w == word })
+			in = append(in, word)
+		} else {
+			out = append(out, word)
+		}
+		items = append(items, Item{Does: sign + m.Node(n.ID), Act: func(m *Model) { reopen(m, next, i) }})
+	}
+	run := Item{Does: m.T("done"), Line: line(strings.Join(in, ","), strings.Join(out, ","))}
+	if in == nil || out == nil {
+		run = Item{Does: m.T("choose some nodes, but not all"), Act: func(m *Model) { reopen(m, chosen, 0) }}
+	}
+	name, _, _ := strings.Cut(line("", ""), " ")
+	return submenu(m, title, append(items, run, typedItem(m, name+" "))...)
+}
+
+// maxChoices is the number of keys, and of values for each, that fit on a phone.
+const maxChoices = 4
+
+// choices returns the first different words, sorted and quoted.
+func choices(words []string) (first []string) {
+	for _, word := range say.Each(words, command.Quote) {
+		if len(first) < maxChoices && !slices.Contains(first, word) {
+			first = append(first, word)
+		}
+	}
+	slices.Sort(first)
+	return first
+}
+
+// knownKeys returns the keys for requests: those that the mode suggests, those that were written last, and x and y.
+func knownKeys(m *Model) []string {
+	keys := m.mode.Suggestions(m, "KEY")
+	for _, n := range m.view().Nodes {
+		if last, ok := n.KV.Last(); ok {
+			keys = append(keys, last.Key)
+		}
+	}
+	return choices(append(keys, "x", "y"))
+}
+
+// putMenu offers puts. via is the end of their commands.
+func putMenu(m *Model, via string) Item {
+	var items []Item
+	for _, key := range knownKeys(m) {
+		for _, value := range choices(append(m.mode.Suggestions(m, "VALUE"), "1", "2", "3")) {
+			items = append(items, Item{Does: key + "=" + value, Line: "put " + key + " " + value + via})
+		}
+	}
+	return submenu(m, m.tapLabel(keyaction.Put), append(items, typedItem(m, "put "))...)
+}
+
+// readMenu offers both kinds of reads from a node.
+func readMenu(m *Model, id view.NodeID) Item {
+	var items []Item
+	via := " via " + m.view().Word(id)
+	for _, key := range knownKeys(m) {
+		get := Item{Does: m.F("%s from its own store", key), Line: "get " + key + via}
+		read := Item{Does: m.F("%s with ReadIndex", key), Line: "read " + key + via}
+		offersRead := true
+		if program := m.trace.lab.Program(); program != nil { // only the request is known, and not how the program answers it
+			forms := program.Requests()
+			get.Does, read.Does = forms.Get.Fill(key, "").String(), forms.Read.Fill(key, "").String()
+			offersRead = forms.Read.Exists() && forms.Read != forms.Get
+		} else {
+			read = m.unlessObstacle(offer.Read(m.view(), id), read)
+		}
+		items = append(items, get)
+		if offersRead {
+			items = append(items, read)
+		}
+	}
+	return submenu(m, m.tapLabel(keyaction.Get), append(items, typedItem(m, "get "))...)
+}
+
+// openReads opens the menu of the reads from the selected node, unless a task forbids both kinds.
+func openReads(m *Model) {
+	if menu := readMenu(m, m.selected); menu.disabled == "" {
+		menu.Act(m)
+	} else {
+		m.ShowError(m.mode.WhyForbidden(m, "get "))
+	}
+}
+
+// linkEndings returns the nodes to which a node has links, and the links that are cut, as words of commands.
+func linkEndings(v *view.View, from view.NodeID) (peers, cut []string) {
+	for _, n := range v.Nodes {
+		if n.ID != from {
+			peers = append(peers, v.Word(n.ID))
+		}
+	}
+	if v.Links != nil {
+		cut = say.Each(v.Links.Cut, func(l view.Link) string { return v.Word(l.From) + "->" + v.Word(l.To) })
+	}
+	return peers, cut
+}

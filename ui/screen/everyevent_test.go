@@ -1,0 +1,171 @@
+package screen
+
+import (
+	"errors"
+	"fmt"
+	"testing"
+
+	tea "github.com/charmbracelet/bubbletea"
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster"
+	"raftviz/cluster/labtest"
+	"raftviz/cluster/record"
+	"raftviz/cluster/rule"
+	"raftviz/cluster/say"
+	"raftviz/cluster/session"
+	"raftviz/cluster/view"
+	"raftviz/internal/live"
+	"raftviz/ui/frame"
+	"raftviz/ui/frametest"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/filter"
+	"raftviz/ui/internal/inspect"
+	"raftviz/ui/lang"
+)
+
+// subjectsOf returns subjects of a type for events: an empty value, and values with content.
+// Messages are new in each call, because a live lab changes the IDs of the messages that another
+// process sends.
+func subjectsOf(subjectType view.Subject) []any {
+	put := raftpb.Entry{Term: 1, Index: 2, Data: []byte("no put")}
+	message := &view.Message{ID: -7, From: 1, To: 2, Type: raftpb.MsgApp, Term: 1, Entries: []raftpb.Entry{put}}
+	return map[view.Subject][]any{
+		view.NoSubject:          {nil},
+		view.SubjectMessage:     {&view.Message{ID: -8, From: 1, To: 2}, message},
+		view.SubjectReady:       {&view.Ready{}, &view.Ready{Number: 3, Entries: []raftpb.Entry{put}, Messages: []*view.Message{message}}},
+		view.SubjectEntry:       {&raftpb.Entry{}, &put, &raftpb.Entry{Type: raftpb.EntryConfChange, Data: []byte("x")}},
+		view.SubjectRequest:     {&view.Request{Node: 1}, &view.Request{ID: 4, Node: 1, Kind: view.ReadRequest, Key: "x", Found: true}},
+		view.SubjectRole:        {view.Follower, view.Candidate, view.Leader, view.PreCandidate},
+		view.SubjectStage:       {view.SaveWAL},
+		view.SubjectTimer:       {view.ElectionTimer, view.HeartbeatTimer, view.StallTimer},
+		view.SubjectRule:        {rule.NoFsync},
+		view.SubjectLane:        {view.AppendLane, view.ApplyLane},
+		view.SubjectText:        {say.New("x")},
+		view.SubjectStart:       {view.StartEmpty, view.StartFromFiles},
+		view.SubjectViolation:   {&view.Violation{}, &view.Violation{Nodes: []view.NodeID{1, 2}, Term: 1, Index: 2, Text: say.New("x")}},
+		view.Rejected.Subject(): {&view.Rejection{}, &view.Rejection{Cause: view.LacksEntry, Type: raftpb.MsgApp, Node: 1, Peer: 2, Term: 1, Index: 2}},
+	}[subjectType]
+}
+
+// everyEvent returns events of every kind, with and without the fields that are optional for the
+// kind.
+func everyEvent(t *testing.T) (events []view.Event) {
+	t.Helper()
+	for i := range view.NumEventKinds() {
+		kind := view.EventKind(i)
+		subjects := subjectsOf(kind.Subject())
+		if len(subjects) == 0 {
+			t.Fatalf("subjectsOf has no subject for events of the kind %v", kind)
+		}
+		for _, subject := range subjects {
+			events = append(events,
+				view.Event{Kind: kind, Node: 1, Subject: subject},
+				view.Event{Kind: kind, Node: 1, Peer: 2, Synced: true, Count: 1, Bytes: 2, Term: 1, Index: 2, Reason: say.New("x"), Subject: subject})
+		}
+	}
+	return events
+}
+
+// labWithEveryEvent returns a live cluster with one step for each event, as if another process had
+// sent it.
+func labWithEveryEvent(t *testing.T) *cluster.Live {
+	t.Helper()
+	anyPort := "http://127.0.0.1:0"
+	c, err := live.Start(live.Config{Settings: live.Defaults(2), Peers: []string{anyPort, anyPort}, Node: 2, DataDir: t.TempDir()})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { c.Close() })
+	s := session.New("")
+	t.Cleanup(func() { s.Close() })
+	for _, line := range []string{"cluster nodes=1", "settle", "campaign 1", "settle", "put x 1"} {
+		if _, err := s.Do(line); err != nil {
+			t.Fatal(err)
+		}
+	}
+	lab, node := c.Lab(), s.Lab().View().Node(1)
+	feed := lab.RemoteFeed()
+	take := func(step *cluster.RemoteStep) {
+		t.Helper()
+		err := feed.Take(step)
+		if errors.Is(err, cluster.ErrPaused) { // the step before this one violated a property
+			lab.Lock()
+			_ = lab.Resume()
+			lab.Unlock()
+			err = feed.Take(step)
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	take(&cluster.RemoteStep{Whole: true, Nodes: []*view.Node{node}})
+	for i, e := range everyEvent(t) {
+		step := &cluster.RemoteStep{Kind: view.KindNetwork, Node: 1, Events: []view.Event{e}}
+		if m, ok := e.Subject.(*view.Message); ok && i%2 == 0 {
+			another := *m
+			another.ID = -100 - i
+			step.Message, step.Events[0].Subject = &another, &another
+		}
+		take(step)
+	}
+	for _, line := range []string{"violate no-fsync", "obey no-fsync", "cut 1->2", "note x"} { // events of no node
+		if _, err := session.Live(lab).Do(line); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return lab
+}
+
+// TestEveryKindOfEventIsShownEverywhere passes an event of every kind to everything that reads
+// events: views, inspector, filter, JSON and traces, in both languages.
+func TestEveryKindOfEventIsShownEverywhere(t *testing.T) {
+	labtest.OnlyLong(t)
+	if testing.Short() {
+		t.Skip("the race detector is too slow for this test, which has one goroutine")
+	}
+	lab := labWithEveryEvent(t)
+	for _, l := range []lang.Language{lang.Chinese, lang.English} {
+		t.Run(fmt.Sprint(l), func(t *testing.T) {
+			frametest.Speak(t, l)
+			m := newModel(session.Live(lab), grid.Plain())
+			m.Language = l
+			m.mode = &liveMode{Live: &Live{About: "n2 of 2"}}
+			m.Update(tea.WindowSizeMsg{Width: 120, Height: 40})
+			m.Update(func() { m.mode.(*liveMode).polled(m, m.engine.Snapshot()) })
+			for _, text := range []string{"x", "kind:MsgApp", "#1", "key:x", "term:1", "kind:message n1"} {
+				f, err := filter.Parse(text)
+				if err != nil {
+					t.Fatal(err)
+				}
+				m.setFilter(f)
+				for m.found.Done(m.trace.len) < 100 {
+					m.searchMore()
+				}
+				m.View()
+			}
+			m.setFilter(filter.Filter{})
+			f := m.Frame()
+			for at := range m.trace.len {
+				m.at = at
+				s := lab.Step(at)
+				record.StepOf(nil, s, "")
+				for i := range s.Events {
+					if s.Events[i].String() == "" && s.Events[i].Reason != nil {
+						t.Errorf("an event of the kind %v has no text", s.Events[i].Kind)
+					}
+					inspect.Describe(f, frame.Item{Kind: frame.Event, Step: at, Number: uint64(i)})
+				}
+				inspect.Describe(f, frame.Item{Kind: frame.Moment, Step: at})
+				for p := range frame.Pages {
+					if m.showView(p); m.View() == "" {
+						t.Errorf("the view %v of step %d is empty", p, at)
+					}
+				}
+			}
+			if _, err := lab.Trace("x", 0, lab.Len()-1); err != nil {
+				t.Error(err)
+			}
+		})
+	}
+}

@@ -1,0 +1,160 @@
+package screen
+
+import (
+	"cmp"
+	"embed"
+	"slices"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/script"
+	"raftviz/ui/internal/link"
+	"raftviz/ui/internal/pane/ringlayout"
+	"raftviz/ui/screen/player"
+)
+
+// example is a short script that the screen plays. Its first paragraph sets the scene, and the example begins after it.
+// If there are more paragraphs, the example plays their steps. Otherwise the cluster makes new ones.
+// If the last paragraph is a command "can" or "seeds", the example waits, and offers it as the newest line of the prompt.
+type example struct {
+	// name is the name of the script, without folder and extension.
+	name  string
+	title say.Word
+	// view is one of frame.ViewNames.
+	view  string
+	speed player.Speed
+	// captions has a text for each paragraph, and one for the last step. Package story tells the steps that have none.
+	captions []say.Word
+}
+
+// examples are the examples in the order of their menu.
+var examples = []example{
+	{"election", "An election", ringlayout.ViewName, player.Normal, nil},
+	{"put", "A write, stage by stage", ringlayout.ViewName, narratedSpeed, nil},
+	{"snapshot", "A snapshot is taken and sent", ringlayout.ViewName, narratedSpeed, []say.Word{
+		"n1 is down, and has missed six puts. n3 will take a snapshot, and n1 will get it after a restart.",
+	}},
+	{"join", "A member joins", ringlayout.ViewName, player.Normal, nil},
+	{"leave", "A member leaves", ringlayout.ViewName, player.Normal, nil},
+	{"crash", "A crash between two stages", ringlayout.ViewName, narratedSpeed, nil},
+	{"minority", "A leader without a majority", ringlayout.ViewName, narratedSpeed, nil},
+	{"split-vote", "A split vote, tick by tick", ringlayout.ViewName, byTicks, []say.Word{
+		1: "The leader n3 is down. By chance, n1 and n2 have the same election timeout.",
+	}},
+	{"checkquorum", "CheckQuorum, tick by tick", ringlayout.ViewName, byTicks, []say.Word{
+		1: "The leader n3 is cut off. With CheckQuorum, it checks every 10 ticks whether a majority has answered.",
+	}},
+	{"no-leader", "How long is there no leader?", ringlayout.ViewName, player.Normal, []say.Word{
+		1: "The leader has crashed, and another one is elected. Is election=3 faster than 10?",
+	}},
+	{"figure8", "A majority's entry is lost", "logs", 2 * player.Normal, []say.Word{
+		"Five nodes have the same log. A majority will save an entry at index 7, and still lose it.",
+		"n1 campaigns for term 2, and wins. Then it reaches only n2.",
+		"n1 appends x=blue at index 7. Only n2 gets it, so it is not committed.",
+		"n1 crashes. n5 campaigns for term 3, and wins with the votes of n3 and n4.",
+		"n5 saves x=red at index 7, and crashes before it sends it.",
+		"n1 restarts. It loses the election of term 3, and wins that of term 4.",
+		"n1 sends x=blue to n3 and n4. It must not commit this old entry until a majority also has an entry of term 4.",
+		"n1 crashes, and n5 restarts. It wins term 5, because its log ends with term 3, and the logs of its voters with term 2.",
+		"n5 looks for the last entry that the others share with it, and replaces all entries after that one.",
+		"Four of five nodes had x=blue at index 7. Now n5 leads, and overwrites it on n2 with x=red. The lesson :walk figure8 explains why.",
+	}},
+	{"send-before-save", "A node that breaks a rule", ringlayout.ViewName, narratedSpeed, []say.Word{
+		"n3 has a bug: it sends its messages before it saves. n1 and n2 cannot reach each other.",
+		"n1 campaigns for term 2. Only n3 gets its request.",
+		"n3 sends its vote to n1, and crashes before it has saved the vote.",
+		"n1 gets the vote, and leads term 2.",
+		"n3 restarts. Its disk has no vote.",
+		"n2 campaigns for term 2 too, and n3 votes again.",
+		"n3 sent its vote before it saved it, and forgot it in a crash. It voted twice, so term 2 has two leaders. Press ! to see the other one's election.",
+	}},
+	{"raftexample", "Inside raftexample", "inside", narratedSpeed, say.Each(tourCaptions, tourCaption.of36)},
+	{"raftexample-2020", "raftexample of 2020", "inside", narratedSpeed, say.Each(tourCaptions, tourCaption.of2020)},
+	{"figure7", "Figure 7: who can be elected?", "logs", 2 * player.Normal, []say.Word{
+		1: "This is figure 7 of the Raft paper. L has crashed. Who can lead next?",
+	}},
+	{"figure8c", "Figure 8: can the entry be lost?", "logs", 2 * player.Normal, []say.Word{
+		1: "This is figure 8(c) of the Raft paper. A majority has entry 2/2. Can S5 overwrite it?",
+	}},
+}
+
+//go:embed examples
+var exampleScripts embed.FS
+
+// script returns the example's script.
+func (e *example) script() *script.Script {
+	file := "examples/" + e.name + ".raft"
+	text, err := exampleScripts.ReadFile(file)
+	if err != nil {
+		panic(err) // a test reads all examples
+	}
+	s, err := script.Parse(file, string(text))
+	if err != nil {
+		panic(err)
+	}
+	return s
+}
+
+// link returns the link that plays the example from its beginning.
+func (e *example) link() link.Link { return link.Link{Example: e.name, Step: link.NoStep} }
+
+func (n *narrator) Place(m *Model) (string, link.Link) {
+	if n.example == nil {
+		return n.labMode.Place(m)
+	}
+	return m.Say(n.example.title), n.example.link()
+}
+
+// Share copies the link to the example, unless the user has given commands of their own.
+func (n *narrator) Share(m *Model) (SharedLink, error) {
+	s, err := n.labMode.Share(m)
+	if err != nil || n.example == nil || m.choseNewerRaft() { // the link to an example has no version
+		return s, err
+	}
+	whole := n.example.link()
+	if m.hasWork() {
+		s.After = m.T("This link plays the example from its beginning:") + "\n" + m.addressOf(whole)
+		return s, nil
+	}
+	return SharedLink{Link: whole, After: m.T("This link shows the present step instead:") + "\n" + m.addressOf(s.Link)}, nil
+}
+
+// FormatLines returns the command of each line as text.
+func FormatLines(lines []script.Line) []string {
+	return say.Each(lines, func(l script.Line) string { return l.Command.String() })
+}
+
+func exampleNamed(name string) *example {
+	if i := slices.IndexFunc(examples, func(e example) bool { return e.name == name }); i >= 0 {
+		return &examples[i]
+	}
+	return nil
+}
+
+func exampleNames() []string { return say.Each(examples, func(e example) string { return e.name }) }
+
+// openExamples opens the menu of the examples. Further items follow them.
+func openExamples(m *Model, further ...Item) {
+	m.OpenMenu(Menu{Title: m.T("examples"), Items: func(m *Model) []Item {
+		var items []Item
+		if m.runsExample() {
+			items = slices.Concat([]Item{{Does: m.Say(toursTitle), IsHeading: true}}, tourItems(m), []Item{{Does: m.T("on raftviz's own nodes"), IsHeading: true}})
+		}
+		for _, e := range examples {
+			items = append(items, Item{Does: m.Say(e.title), Line: examplesWord + " " + e.name, Act: showExample(e.name)})
+		}
+		return append(items, further...)
+	}})
+}
+
+// showExample returns the action that opens an example above the current screen.
+func showExample(name string) Action {
+	return func(m *Model) { m.Open(Options{example: exampleNamed(name)}) }
+}
+
+// narratedSpeed is the speed at which each stage can be read.
+const narratedSpeed player.Speed = 2
+
+// byTicks is the speed of an example that does not play. The user steps it tick by tick.
+const byTicks player.Speed = 0
+
+func (e *example) playSpeed() player.Speed { return cmp.Or(e.speed, player.Normal) }

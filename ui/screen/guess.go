@@ -1,0 +1,138 @@
+package screen
+
+import (
+	"slices"
+	"strings"
+
+	"raftviz/cluster/command"
+	"raftviz/cluster/say"
+	"raftviz/ui/config"
+	"raftviz/ui/frame"
+	"raftviz/ui/screen/keyaction"
+)
+
+// This file answers a typed line that is no command, but means something on the screen.
+
+// guessedForKeys has the words that people type for a key, besides those in its row.
+var guessedForKeys = map[keyaction.ID]string{
+	keyaction.Play:     "start go auto autoplay animate",
+	keyaction.NextTick: "ticks nexttick steptick",
+	keyaction.Faster:   "fast",
+	keyaction.Slower:   "slow",
+	keyaction.Members:  "member membership",
+	keyaction.Faults:   "fault failure",
+	keyaction.NextView: "view views",
+	keyaction.NextNode: "select focus node",
+	keyaction.Filter:   "grep",
+	keyaction.Newest:   "end latest now",
+	keyaction.Help:     "keys shortcuts legend",
+	keyaction.Quit:     "bye close logout q! qa wq",
+
+	keyaction.View(frame.ClusterPage):   "overview nodes ring row",
+	keyaction.View(frame.ReadyPage):     "readies hardstate",
+	keyaction.View(frame.LogsPage):      "log entries",
+	keyaction.View(frame.SpaceTimePage): "messages sequence diagram timeline",
+	keyaction.View(frame.KeyValuePage):  "store kvstore data values",
+	keyaction.View(frame.DiskPage):      "wal files storage",
+	keyaction.View(frame.EventsPage):    "history",
+	keyaction.View(frame.InsidePage):    "goroutines channels",
+}
+
+// answerGuess names the key, the word or the setting that a line means. It reports false if the line is the session's to answer.
+func (s shell) answerGuess(line string) bool {
+	if command.SpecOf(line) != nil || strings.HasPrefix(line, "#") {
+		return false
+	}
+	m := s.m
+	name, _, _ := strings.Cut(line, " ")
+	words, commands, key := s.meantWords(name), command.Meant(line), m.meantKey(line)
+	var hint string
+	switch {
+	case words != nil || key != nil:
+		hint = m.guessHint(append(words, commands...), key)
+	case commands == nil:
+		hint = s.otherHint(name)
+	}
+	if hint != "" {
+		m.echo = line
+		m.status = frame.Status{Line: line, Note: m.F("unknown command %q; %s", say.Shorten(name, maxTermBytes), hint), Error: true}
+	}
+	return hint != ""
+}
+
+// otherHint returns the hint for the name of a setting, or for a misspelt word of the prompt. It returns "" for other names.
+func (s shell) otherHint(name string) string {
+	for _, setting := range config.Settings {
+		if setting.Name == name && !s.m.role.Rights().Files {
+			return s.m.T("it is a setting of the server; you can change only :theme and :ascii")
+		}
+		if setting.Name == name && !inPage {
+			return s.m.F("it is a setting, which raftviz reads at its start; the help (%s) lists the settings", s.m.KeyOf(keyaction.Help))
+		}
+	}
+	if word := say.Intended(name, say.Each(s.words, func(w PromptWord) string { return w.Name })); word != "" {
+		return s.m.F("did you mean %s?", word)
+	}
+	return ""
+}
+
+// meantWords returns the words of the prompt for which people use a name.
+func (s shell) meantWords(name string) (words []string) {
+	for _, w := range s.words {
+		if slices.Contains(strings.Fields(w.guessed), strings.ToLower(name)) {
+			words = append(words, w.Name)
+		}
+	}
+	return words
+}
+
+// meantKey returns the key of this screen that a line describes, nil for none. "view logs" and "view 3" describe that view.
+func (m *Model) meantKey(line string) *binding {
+	line = strings.ToLower(line)
+	first, _, _ := strings.Cut(line, " ")
+	for _, word := range []string{strings.TrimPrefix(line, "view "), first} {
+		if b := m.binding(func(b *binding) bool { return b.place == onMain && b.isCalled(word) && !b.impossible(m) }); b != nil {
+			return b
+		}
+	}
+	return nil
+}
+
+var withoutGaps = strings.NewReplacer(" ", "", "-", "", "…", "")
+
+// isCalled reports whether a word is the key's caption or one of its synonyms. The key of a view is also its name.
+func (b *binding) isCalled(word string) bool {
+	names := append(strings.Fields(string(b.synonyms)+" "+guessedForKeys[b.id]), withoutGaps.Replace(strings.ToLower(b.does)))
+	if b.showsView() {
+		names = append(names, b.key)
+	}
+	return slices.Contains(names, withoutGaps.Replace(word))
+}
+
+func (b *binding) showsView() bool {
+	p, ok := frame.ParsePage(b.does)
+	return ok && b.id == keyaction.View(p)
+}
+
+// guessHint names a key and some lines to type. Each can be nil.
+func (m *Model) guessHint(lines []string, key *binding) string {
+	switch {
+	case key == nil && lines == nil:
+		return ""
+	case key == nil:
+		return m.F("did you mean %s?", say.Join(lines, " or "))
+	case lines == nil:
+		return m.pressHint(key)
+	}
+	return m.F("%s, or type %s", m.pressHint(key), say.Join(lines, " or "))
+}
+
+func (m *Model) pressHint(b *binding) string {
+	if !b.showsView() {
+		return m.F("press %s (%s)", m.KeyOf(b.id), strings.TrimRight(m.keyText(b.texts(m).does), " …"))
+	}
+	if w := m.mode.Lesson(); w != nil && w.OpenQuestion() != nil { // a digit would answer it
+		return m.F("%s and %s show other views", m.KeyOf(keyaction.PreviousView), m.KeyOf(keyaction.NextView))
+	}
+	return m.F("press %s for the view %s", m.KeyOf(b.id), m.T(b.does))
+}

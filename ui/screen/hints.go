@@ -1,0 +1,213 @@
+package screen
+
+import (
+	"cmp"
+	"slices"
+
+	"raftviz/ui/frame"
+	"raftviz/ui/screen/keyaction"
+)
+
+// This file chooses the keys of the bottom line.
+
+// maxHints is the number of keys that the bottom line offers before those at its end. The help has the others.
+const maxHints = 7
+
+// roomyLine is the width from which the bottom line has room for maxHints keys.
+const roomyLine = 96
+
+// hints returns the hints for the bottom line: the first useful keys, and those that are always at its end. All keys that
+// name a node or a message name the same one, except the key that restarts.
+func (m *Model) hints() (keys, end []frame.Hint) {
+	useful, end := m.usefulKeys()
+	target := ""
+	for _, h := range useful {
+		isFree := h.Target == "" || h.Action == keyaction.Restart.Name()
+		if !isFree {
+			target = cmp.Or(target, h.Target)
+		}
+		if len(keys) < maxHints && (isFree || h.Target == target) {
+			keys = append(keys, h)
+		}
+	}
+	return keys, end
+}
+
+// usefulKeys returns the keys for the current state, the most useful first, and those that are always at the end of the
+// bottom line.
+func (m *Model) usefulKeys() (keys, end []frame.Hint) {
+	ofLesson, taken := m.lessonHints()
+	keys, more := m.mode.FirstKeys(m, ofLesson)
+	keys, taken = m.withLoopKeys(keys, taken)
+	if !more {
+		return keys, m.appendHints(nil, atEnd, taken)
+	}
+	return m.withMainKeys(keys, taken)
+}
+
+// withLoopKeys puts the keys of the loop before those of a mode, and adds them to the taken keys. Only the key that goes on in a lesson
+// stays before them.
+func (m *Model) withLoopKeys(ofMode []frame.Hint, taken []string) (keys []frame.Hint, allTaken []string) {
+	ofLoop := m.loopHints()
+	if len(ofLoop) == 0 {
+		return ofMode, taken
+	}
+	for _, h := range ofLoop {
+		taken = append(taken, m.named(h.Action).keys...)
+	}
+	ofMode = slices.DeleteFunc(ofMode, func(h frame.Hint) bool { return h.Action == keyaction.ChangeLoop.Name() })
+	goesOn := slices.IndexFunc(ofMode, func(h frame.Hint) bool { return h.Action == keyaction.LessonNext.Name() })
+	return slices.Insert(ofMode, goesOn+1, ofLoop...), taken
+}
+
+func (labMode) FirstKeys(*Model, []frame.Hint) (keys []frame.Hint, more bool) { return nil, true }
+
+// lessonHints returns the hints of the lesson's keys that can do something now. taken has all these keys, also those
+// without a hint.
+func (m *Model) lessonHints() (hints []frame.Hint, taken []string) {
+	if !m.hasLesson() {
+		return nil, nil
+	}
+	for i := range m.keys {
+		b := &m.keys[i]
+		if b.place != onLesson || b.whyNot(m) != "" {
+			continue
+		}
+		taken = append(taken, b.keys...)
+		if b.hint.rank != unranked {
+			hints = append(hints, b.hintNow(m))
+		}
+	}
+	return hints, taken
+}
+
+// Hints returns the hints for those of the actions that the mode allows, and whose keys do something now. raft can still refuse
+// a request.
+func (m *Model) Hints(actions ...keyaction.ID) (hints []frame.Hint) {
+	for _, action := range actions {
+		b := m.row(action)
+		if len(b.keys) > 0 && isUseful(m, b) && b.whyNot(m) == "" && m.Allows(action.Name()) {
+			hints = append(hints, b.hintNow(m))
+		}
+	}
+	return hints
+}
+
+// hintFor returns the hint for the key of an action, with another text than its usual one.
+func (m *Model) hintFor(id keyaction.ID, does string) frame.Hint {
+	return frame.Hint{Key: m.KeyOf(id), Does: does, Action: id.Name()}
+}
+
+// isUseful reports whether a key that a mode asks for is worth its hint now.
+func isUseful(m *Model, b *binding) bool {
+	switch b.id {
+	case keyaction.NextTick, keyaction.NextReady, keyaction.Stage, keyaction.Ready:
+		return paused(m) && !(b.replay != nil && b.replays(m))
+	}
+	return b.hint.when == nil || b.hint.when(m)
+}
+
+// Allows reports whether the mode allows the action with this name. A menu is allowed if any of its commands is.
+func (m *Model) Allows(action string) bool {
+	isAllowed := func(it Item) bool { return !it.IsHeading && m.mode.WhyForbidden(m, it.Line) == "" }
+	switch b := m.named(action); b.id {
+	case keyaction.Faults:
+		return slices.ContainsFunc(faultItems(m), isAllowed)
+	case keyaction.WhatBreaks: // a task allows the search together with the command "loop"
+		return m.Allows(keyaction.ChangeLoop.Name())
+	case keyaction.Members:
+		return slices.ContainsFunc(changesOf(m, m.selected), isAllowed)
+	default:
+		return isAllowed(Item{Line: b.line})
+	}
+}
+
+// withMainKeys returns the useful keys of the main screen after those of a mode, without the keys that it has taken.
+func (m *Model) withMainKeys(keys []frame.Hint, taken []string) (all, end []frame.Hint) {
+	keys = slices.Grow(keys, 24)
+	if m.pane() == frame.ReportPane && m.hasSelected() {
+		b := m.row(keyaction.Inspect)
+		keys, taken = append(keys, frame.Hint{Key: m.charset.Keys(b.label), Does: m.reportHint(), Action: b.id.Name()}), append(taken, b.firstKey()...)
+	}
+	for r := urgent; r < atEnd; r++ {
+		keys = m.appendHints(keys, r, taken)
+	}
+	n := len(keys)
+	keys = m.appendHints(keys, atEnd, taken)
+	return keys[:n:n], keys[n:]
+}
+
+// appendHints appends the hints of a rank. It leaves out the keys that the mode has taken.
+func (m *Model) appendHints(hints []frame.Hint, r rank, taken []string) []frame.Hint {
+	for i := range m.keys {
+		b, h := &m.keys[i], m.keys[i].hint
+		if b.place != onMain || b.rank(m) != r {
+			continue
+		}
+		isHiddenByReplay := b.replay != nil && b.replays(m)
+		isUseful := !isHiddenByReplay && (h.when == nil || h.when(m))
+		if isUseful && b.isInBottomLine(m) && !slices.Contains(taken, b.keys[0]) {
+			hints = append(hints, b.hintNow(m))
+		}
+	}
+	return hints
+}
+
+// isInBottomLine is offered, but keeps the keys for a put and for the members. Their dialogs name the next step if raft would refuse.
+func (b *binding) isInBottomLine(m *Model) bool {
+	if b.id == keyaction.Put || b.id == keyaction.Members {
+		return b.whyNot(m) == "" && m.worksHere(b.line)
+	}
+	return b.offered(m)
+}
+
+// rank returns the rank of a key's hint. The key for a tick leaves the front to the keys of another view,
+// unless the user goes by ticks. On a narrow screen, the key that restarts leaves it too, because the node's box names that key.
+func (b *binding) rank(m *Model) rank {
+	if r, ok := ranksInTable[b.id]; ok && b.hint.rank != unranked && isInTable(m) {
+		return r
+	}
+	isUrgentPlay := b.id == keyaction.Play && b.hint.rank == urgent
+	if isUrgentPlay && hasSteppedByHand(m) { // the key that goes back takes its place
+		return spare
+	}
+	isUrgentRestart := b.id == keyaction.Restart && b.hint.rank == urgent
+	isNarrowClusterView := m.width < roomyLine && m.page == frame.ClusterPage
+	if isUrgentRestart && isNarrowClusterView && canStep(m) {
+		return usual
+	}
+	if b.id == keyaction.NextTick && b.hint.rank == urgent && !m.byTicks && m.page != frame.ClusterPage {
+		return usual
+	}
+	return b.hint.rank
+}
+
+// stepsByHand reports whether the user has chosen "Step by hand", and has paused. The bottom line then always has a way back.
+func stepsByHand(m *Model) bool { return m.mode.Traits().byHand && paused(m) }
+
+// offersTickBack reports whether the way back in the bottom line is a whole tick.
+func offersTickBack(m *Model) bool { return stepsByHand(m) && m.byTicks && offersNextReady(m) }
+
+// offersStepBack reports whether the way back in the bottom line is one step.
+func offersStepBack(m *Model) bool { return (m.Past() || stepsByHand(m)) && !offersTickBack(m) }
+
+// hintNow returns the hint for a key of the main screen or of a lesson.
+func (b *binding) hintNow(m *Model) frame.Hint {
+	does := m.keyText(b.texts(m).does)
+	switch {
+	case b.id == keyaction.Leave:
+		does = m.Within("key", "stop")
+	case b.id == keyaction.Step && m.playing():
+		does = m.Within("key", "pause")
+	case b.id == keyaction.Down:
+		return frame.Hint{Key: m.KeyOf(keyaction.Up) + Unless(!m.charset.ASCII, "/") + m.KeyOf(keyaction.Down), Does: m.Within("key", "choose"), Action: keyaction.Up.Name()}
+	case b.id == keyaction.Quit:
+		does = m.quitHint()
+	case b.caption != nil:
+		does = cmp.Or(b.caption(m), does)
+	}
+	return frame.Hint{Key: m.charset.Keys(b.label), Does: does, Target: b.target(m), Action: b.id.Name()}
+}
+
+// hasSteppedByHand reports whether the user steps by hand, sees the newest step, and has an earlier one.
+func hasSteppedByHand(m *Model) bool { return stepsByHand(m) && m.at > m.trace.oldest && !m.Past() }

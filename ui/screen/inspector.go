@@ -1,0 +1,157 @@
+package screen
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/dialog"
+	"raftviz/ui/internal/inspect"
+	"raftviz/ui/internal/views/ready"
+	"raftviz/ui/internal/views/readytable"
+	"raftviz/ui/screen/keyaction"
+)
+
+// This file has the keys that describe or copy the selected item.
+
+// describe returns the description of the selected item. If nothing is selected, it shows an error
+// and returns nil.
+func (m *Model) describe() *inspect.Description {
+	f := m.drawn()
+	about := inspect.Describe(f, m.inspectedItem(f))
+	if about == nil {
+		m.ShowError(m.F("nothing is selected; select an item with %s, %s or a click", m.KeyOf(keyaction.Down), m.KeyOf(keyaction.Up)))
+	}
+	return about
+}
+
+// inspectedItem returns the selected item, or else the one that the pane in focus is about.
+func (m *Model) inspectedItem(f *frame.Frame) frame.Item {
+	item, node := m.cursor(f.Focus), frame.Item{Kind: frame.Node, Node: f.ReadyNode()}
+	switch {
+	case item.Kind != frame.Nothing:
+	case m.isInExact() && (m.chosen || m.byTicks || ready.Exact(f) == nil): // the caption or the timers offer the node
+		return node
+	case m.isInExact():
+		return frame.Item{Kind: frame.ReadyField, Node: f.ReadyNode()}
+	case m.isTable(frame.EventsPane) && f.Focus != frame.MessagesPane: // these panes are about one Ready
+		return cmp.Or(readytable.Shown(f), node)
+	}
+	return item
+}
+
+// openSelected shows more about the selected item. For an incident of the report, these are its steps.
+func openSelected(m *Model) {
+	if m.openRecorded(m.cursor(m.pane())) {
+		return
+	}
+	switch {
+	case m.Refuse(whyVoting(m)): // a click has no binding
+	case m.pane() == frame.ReportPane:
+		openReported(m)
+	case isInTable(m) && readytable.IsInFold(m.content()):
+		toggleFolds(m)
+	case m.inspectReady():
+	default:
+		openInspector(m)
+	}
+}
+
+func openInspector(m *Model) {
+	if about := m.describe(); about != nil {
+		m.showDescription(about)
+	}
+}
+
+func (m *Model) showDescription(about *inspect.Description) { m.overlay = m.newInspector(about) }
+
+// inspectorPage keeps the layout of a description for one width, because a Ready can have thousands of rows.
+type inspectorPage struct {
+	about   *inspect.Description
+	isASCII bool
+	width   int
+	lines   []frame.Line
+	links   []grid.Rect
+	open    func(f *frame.Frame, link int) *inspect.Description
+}
+
+// fit lays the page out for a width, and returns it.
+func (p *inspectorPage) fit(width int) *inspectorPage {
+	switch {
+	case width == p.width:
+	case p.isASCII:
+		p.lines, p.links, p.open = p.about.Layout(width - 1)
+		p.lines = withASCIIComparisons(p.lines)
+	default:
+		p.lines, p.links, p.open = p.about.Layout(width)
+	}
+	p.width = width
+	return p
+}
+
+// newInspector returns the pager for a description.
+func (m *Model) newInspector(about *inspect.Description) *pager {
+	page := &inspectorPage{about: about, isASCII: m.charset.ASCII, width: -1}
+	p := &pager{dialog.Pager{
+		Title: m.Say(about.Title), Whole: about.Text, Cause: about.CauseStep(),
+		Lines: func(width int) []frame.Line { return page.fit(width).lines },
+		Links: func(width int) []grid.Rect { return page.fit(width).links },
+	}}
+	p.Open = func(link int) {
+		next := m.newInspector(page.open(m.drawn(), link))
+		next.Back, m.overlay = &m.overlay.(*pager).Pager, next
+	}
+	return p
+}
+
+// followLink opens the chosen link, or goes back from one. It reports whether the key means that.
+func (p *pager) followLink(m *Model, k tea.KeyMsg) bool {
+	isInspect := m.actionIn(onMain, k) == keyaction.Inspect
+	isFirstCloseKey := slices.Contains(m.row(keyaction.DialogClose).firstKey(), k.String())
+	switch link := p.Chosen(p.size(m)); {
+	case isInspect && link >= 0:
+		p.Open(link)
+	case p.Back != nil && (isInspect || isFirstCloseKey):
+		m.overlay = &pager{*p.Back}
+	default:
+		return false
+	}
+	return true
+}
+
+// withLinkKeys adds the hints for followLink.
+func (p *pager) withLinkKeys(m *Model, keys []frame.Hint) []frame.Hint {
+	for i := range keys {
+		if p.Back != nil && keys[i].Action == keyaction.DialogClose.Name() {
+			keys[i].Does = m.Within("key", "back")
+		}
+	}
+	if p.Chosen(p.size(m)) < 0 {
+		return keys
+	}
+	return slices.Insert(keys, 0, m.hintFor(keyaction.Inspect, m.Within("key", "inspect")))
+}
+
+// withASCIIComparisons writes ">=" for "≥". The grid has one cell for a sign, and "12 > 12" would be false.
+func withASCIIComparisons(lines []frame.Line) []frame.Line {
+	for _, line := range lines {
+		for i := range line {
+			line[i].Text = strings.Replace(line[i].Text, " ≥ ", " >= ", 1)
+		}
+	}
+	return lines
+}
+
+func copySelected(m *Model) {
+	if _, text := m.describeRecorded(m.cursor(m.pane())); text != "" {
+		m.copy(text)
+	} else if exact := m.exactToCopy(); exact != nil {
+		m.copy(exact.Literal())
+	} else if about := m.describe(); about != nil {
+		m.copy(about.Text())
+	}
+}

@@ -1,0 +1,169 @@
+package screen
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"raftviz/cluster/command"
+	"raftviz/ui/frame"
+	"raftviz/ui/screen/keyaction"
+	"raftviz/ui/screen/screentest"
+)
+
+func TestNoKeyHasTwoActionsInOnePlace(t *testing.T) {
+	type press struct {
+		place   place
+		key     string
+		onEntry bool
+	}
+	seen := map[press]string{}
+	for _, b := range keyTable() {
+		if b.id == keyaction.View(frame.ReportPage) {
+			continue // no session has both the report and the view with the same key: see otherView
+		}
+		for _, k := range b.keys {
+			p := press{b.place, k, b.isForEntries()}
+			if before, ok := seen[p]; ok {
+				t.Errorf("the key %q has two actions: %q and %q", k, before, b.does)
+			}
+			seen[p] = b.does
+		}
+	}
+}
+
+func TestEveryKeyHasHelp(t *testing.T) {
+	for _, b := range keyTable() {
+		if b.label == "" || b.does == "" || b.group == "" {
+			t.Errorf("the keys %v have the label %q, the help %q and the group %q; none may be empty", b.keys, b.label, b.does, b.group)
+		}
+	}
+	s := open(t, 80, 24)
+	for _, l := range s.M.helpPage(textWidth(s.M)).lines {
+		if w := frame.Widest([]frame.Line{l}); w > textWidth(s.M) {
+			t.Errorf("%v is %d columns wide; %d fit on the smallest screen", l, w, textWidth(s.M))
+		}
+	}
+}
+
+func TestEveryKeyOfTheMainScreenDoesSomething(t *testing.T) {
+	for _, b := range keyTable() {
+		if b.fixed() && !slices.Contains([]string{"ctrl+c", "ctrl+z"}, b.keys[0]) {
+			t.Errorf("the keys %v have no action", b.keys)
+		}
+	}
+}
+
+// TestHelpNamesRealCommands checks the first word of each command line in the help.
+func TestHelpNamesRealCommands(t *testing.T) {
+	for _, b := range keyTable() {
+		if b.line == "" {
+			continue
+		}
+		name, _, _ := strings.Cut(b.line, " ")
+		if command.Find(strings.TrimSuffix(name, ",")) == nil {
+			t.Errorf("the help for %v names the command %q, which does not exist", b.keys, name)
+		}
+	}
+}
+
+// TestMenuItemsHaveTheirOwnKeys checks that the key of each item belongs to no other item, and to
+// no action that works in all menus.
+func TestMenuItemsHaveTheirOwnKeys(t *testing.T) {
+	s := open(t, 80, 24)
+	for name, items := range map[string][]Item{
+		"members": memberItems(s.M), "faults": faultItems(s.M), "rules": ruleItems(s.M, 0),
+	} {
+		seen := map[string]bool{}
+		for _, it := range items {
+			if b := s.M.actionIn(inMenu, screentest.Runes(it.Key)); !it.IsHeading && (b != nil || seen[it.Key]) {
+				t.Errorf("in the menu %s, the key %q of %q has another action too", name, it.Key, it.Does)
+			}
+			seen[it.Key] = true
+		}
+	}
+}
+
+func TestHelpListsEveryKey(t *testing.T) {
+	s := open(t, 80, 24)
+	var text strings.Builder
+	for _, l := range s.M.helpPage(textWidth(s.M)).lines {
+		for _, p := range l {
+			text.WriteString(p.Text + "\n")
+		}
+	}
+	for _, b := range keyTable() {
+		if !strings.Contains(text.String(), b.label+"\n") {
+			t.Errorf("the help does not list the key %q", b.label)
+		}
+	}
+}
+
+func TestKeysNameTheirTarget(t *testing.T) {
+	s := open(t, 120, 40)
+	s.Press("S")
+	s.Do("campaign 1", "ready 1")
+	s.Press("alt+2")
+	s.Shows("c crash n2")
+	s.Press("w")
+	s.Shows("d deliver #1", "x drop #1", "D duplicate #1")
+	s.Press("c", "esc")
+	s.Shows("R restart n2")
+}
+
+func TestTheBottomLineBeginsWithTheKeysForBeginners(t *testing.T) {
+	s := open(t, 80, 24)
+	s.Do("until leader != 0", "settle")
+	s.Press("alt+3")
+	s.Shows(" . tick  ) next Ready  space step  P play  p put  m members      ? help")
+	s.M.width = 120
+	s.Shows("c crash n3")
+	s.Press("tab")
+	s.Shows("c crash n1")
+}
+
+func TestTheBottomLineHasFewKeysAndOneTarget(t *testing.T) {
+	s := elected(t, 200, 60)
+	s.Do("crash 1", "put x 1")
+	for _, key := range slices.Repeat([]string{" ", "2", " ", "7", " ", "1", "w", " ", "esc"}, 4) {
+		s.Press(key)
+		keys, targets := s.M.Frame().Keys, map[string]bool{"": true}
+		for _, h := range keys {
+			if h.Key != "R" { // it names the node that is down
+				targets[h.Target] = true
+			}
+		}
+		if len(keys) > 7 || len(targets) > 2 {
+			t.Fatalf("at step %d, the bottom line has %v", s.M.at, keys)
+		}
+	}
+}
+
+func TestBreakSetsABreakpoint(t *testing.T) {
+	s := open(t, 80, 24)
+	s.Do("break election", "run 30")
+	s.Shows("breakpoint 1 at step")
+}
+
+func TestARefusedCampaignNamesSettle(t *testing.T) {
+	s := open(t, 80, 24)
+	s.Press("e")
+	s.Status("campaign 1", "S runs the pending Readies")
+	s.Do("settle", "campaign 1", "settle")
+	s.Press(":campaign 1", "enter")
+	if note := s.M.status.Note; !strings.HasSuffix(note, "n1 leads already; tab selects another node") {
+		t.Errorf("the campaign of the leader is refused with %q", note)
+	}
+}
+
+func TestAKeyUnfoldsSpaceTime(t *testing.T) {
+	s := elected(t, 80, 24)
+	s.Do("run 5")
+	s.Press("4")
+	s.Shows("4 rounds of heartbeats", "(key O unfolds)")
+	if s.Press("O"); strings.Contains(s.M.View(), "rounds of heartbeats") {
+		t.Errorf("O does not unfold the heartbeats:\n%s", s.M.View())
+	}
+	s.Press("O")
+	s.Shows("4 rounds of heartbeats")
+}

@@ -1,0 +1,151 @@
+package screen
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/session"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/caption/story"
+	"raftviz/ui/internal/caption/subject"
+	"raftviz/ui/screen/cmdrunner"
+	"raftviz/ui/screen/keyaction"
+	"raftviz/ui/screen/player"
+)
+
+// Live is a live cluster, which makes steps by the wall clock. ui.Live describes its fields.
+type Live struct {
+	Session       *session.Session
+	About         string
+	Address       func(view.NodeID) string
+	Hint, Warning string
+	Warnings      <-chan *say.Text
+	APIAddress    func(view.NodeID) string
+}
+
+// liveMode shows a live cluster.
+type liveMode struct {
+	labMode
+	*Live
+	// halt is the last reason that the user has seen why the cluster paused itself.
+	halt  error
+	hints shownHints
+}
+
+func (*liveMode) Traits() Traits {
+	return Traits{realTime: true, Back: "Back to your cluster", Newest: "this is the newest step",
+		Past: "You can look at older steps, but commands work only at the newest one."}
+}
+
+func (l *liveMode) Start(m *Model, lines []string) {
+	m.Begin(lines[0], func(Outcome) {
+		m.selected = m.situation().BeforePlaying()
+		m.status = frame.Status{Note: cmp.Or(l.Warning, l.Hint, inviteCurl(m)), Error: l.Warning != ""}
+	})
+	l.poll(m)
+}
+
+func (l *liveMode) Show(m *Model, f *frame.Frame) {
+	f.Live, f.Title, f.About, f.Address = true, m.T("live"), l.About, l.Address
+	if !m.play.On() {
+		f.Speed = ""
+	}
+}
+
+func (l *liveMode) Describe(m *Model, out Outcome, s *frame.Status) {
+	switch back := out.Moved && m.Past(); {
+	case out.Line == toNewest:
+		*s = frame.Status{Note: m.T("the screen follows the newest step")}
+	case back && out.State.Paused:
+		s.Note = m.F("%s plays the recorded steps; the cluster is paused", m.KeyOf(keyaction.Play))
+	case back:
+		s.Note = m.F("%s plays the recorded steps; the cluster keeps running", m.KeyOf(keyaction.Play))
+	case s.Note != "":
+	case out.State.Paused:
+		s.Note = m.pausedNote()
+		l.tell(m, m.at)
+	default:
+		s.Note = m.T("the cluster is running")
+	}
+}
+
+// tell says what happens at the shown step while the cluster is paused.
+func (l *liveMode) tell(m *Model, _ int) {
+	if !m.narrates() {
+		if c := m.caption(subject.Voice{}); c.Topic == subject.Ready || c.Topic == subject.Tick && m.Past() {
+			m.showCaption(c, "")
+		} else {
+			m.dropExplanation()
+		}
+		return
+	}
+	c, keys := m.caption(subject.Voice{Narrates: true, Story: m.Say(story.Live(m.trace.step, &m.summary, m.at))}), ""
+	if c.Topic != subject.Nothing && c.Topic != subject.Idle && c.Topic != subject.Tick && !m.Past() {
+		keys = l.hints.once(m.at, m.F("Press %s for the next Ready, %s for one step, or %s to resume.", m.KeyOf(keyaction.NextReady), m.KeyOf(keyaction.Step), m.KeyOf(keyaction.Play)))
+	}
+	m.showCaption(c, keys)
+}
+
+// poll reads the state of the live cluster when the next frame is due.
+func (l *liveMode) poll(m *Model) {
+	m.Async(tea.Tick(player.Frame, func(time.Time) tea.Msg {
+		command := m.engine.Last()
+		now := m.engine.Snapshot()
+		return timer(func() {
+			l.poll(m)
+			if m.engine.Last() == command { // else a command has ended meanwhile, and the state is stale
+				l.polled(m, now)
+			}
+		})
+	}))
+}
+
+// polled shows the newest step of a live cluster. If the user looks at an older step, the screen
+// stays at that step.
+func (l *liveMode) polled(m *Model, now cmdrunner.Outcome) {
+	if now.Lab == nil || m.running != nil {
+		return
+	}
+	before, ran := m.at, m.clusterRuns()
+	m.grow(now.Lab, now.Steps)
+	m.state = now.State
+	at := m.state.At(m.trace.oldest, m.trace.newest())
+	if at != before && l.staysAtStep(m) {
+		m.Run(fmt.Sprintf("goto %d", before))
+		return
+	}
+	if at != before {
+		m.at = at
+		m.adapt(m.view())
+		m.deselectSpaceTime()
+	}
+	m.noteLivePause(ran)
+	if m.status.Explains && (at != before || !m.state.Paused) { // a client can send a request, or resume the cluster
+		l.tell(m, m.at)
+	}
+	if len(l.Warnings) > 0 {
+		m.ShowError(m.Say(<-l.Warnings))
+	}
+	if halt := m.state.Halt; halt != nil && halt != l.halt {
+		atBreakpoint := errors.As(halt, new(*session.Break))
+		m.status = frame.Status{Line: m.T("paused"), Note: oneLine(m.Say(halt)), Error: !atBreakpoint, Paused: atBreakpoint}
+		if atBreakpoint {
+			m.status.Note = m.F("%s; stages that were running can add later steps", m.status.Note)
+			m.SelectActingNode()
+		}
+	}
+	l.halt = m.state.Halt
+}
+
+// staysAtStep reports whether the screen must stay at its step while a live cluster makes steps.
+// This is so if an item in the space-time view is selected, because the item would scroll away at
+// once.
+func (*liveMode) staysAtStep(m *Model) bool {
+	return m.clusterRuns() && m.page == frame.SpaceTimePage && m.cursors[frame.SpaceTimePane] != (frame.Item{}) && m.at >= m.trace.oldest
+}

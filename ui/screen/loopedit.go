@@ -1,0 +1,322 @@
+package screen
+
+import (
+	"cmp"
+	"slices"
+
+	"raftviz/cluster/node"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/code/loopedit"
+	"raftviz/ui/internal/code/nodecode"
+	"raftviz/ui/screen/keyaction"
+)
+
+// This file lets the user change the Ready loop in the code pane. Each change is a command "loop all".
+
+// loopKeys returns the keys that work while a line of the code pane is selected. They come before those of the main screen.
+func loopKeys() []binding {
+	changes := []Reason{whyNoChange, whyLoopIsFixed}
+	rows := []binding{
+		{id: keyaction.WhatBreaks, key: "!", does: "what breaks?", more: "search for a run in which this loop does harm", line: whatBreaksLine,
+			do: askWhatBreaks, why: []Reason{whyNoChange, whyNothingToSearch}, button: "what breaks?"},
+		{id: keyaction.SwitchCall, key: "x", does: "on / off", more: "switch the call off, or on again", line: "loop all …",
+			do: changeCall(switchCall), why: changes, button: "on / off"},
+		{id: keyaction.EarlierCall, key: "- shift+up", does: "earlier", more: "move the call up", line: "loop all …",
+			do: changeCall(moveCall(-1)), why: changes, button: "earlier"},
+		{id: keyaction.LaterCall, key: "+ = shift+down", does: "later", more: "move the call down", line: "loop all …",
+			do: changeCall(moveCall(1)), why: changes, button: "later"},
+	}
+	for i := range rows {
+		rows[i].place = inLoop
+	}
+	return rows
+}
+
+// loopActions are the actions of loopKeys.
+var loopActions = []keyaction.ID{keyaction.WhatBreaks, keyaction.SwitchCall, keyaction.EarlierCall, keyaction.LaterCall}
+
+// hasOwnLoop reports whether the nodes are those of a lab, with a loop that the command "loop" can replace.
+func (v *viewer) hasOwnLoop() bool {
+	return !v.mode.Traits().realTime && !v.recorded() && !v.runsProgram() && !v.state.Settings.Async
+}
+
+// selectsCode reports whether a line of a lab's loop is selected, while the cluster stands still.
+func (v *viewer) selectsCode() bool {
+	isSelected := v.pane() == frame.SourcePane && v.cursors[frame.SourcePane].Kind == frame.Code
+	return isSelected && !v.isCodeCovered() && v.hasOwnLoop() && !v.play.On()
+}
+
+// hasLoopKeys reports whether the keys of loopKeys work now.
+func (m *Model) hasLoopKeys() bool { return m.selectsCode() && !m.ShowsHarm() && whyFixed(m) == "" }
+
+// givenLoop returns the loop that the commands up to the shown step have given to the node of the code pane.
+func (v *viewer) givenLoop() (loop view.Loop, isGoFile bool) {
+	return loopedit.Given(v.commandsSoFar(), v.view(), v.situation().Node())
+}
+
+// commandsSoFar returns the commands that have made the steps up to the shown one.
+func (v *viewer) commandsSoFar() []string {
+	return v.state.Commands[:min(int(v.trace.step(v.at).Command), len(v.state.Commands))]
+}
+
+// ruleChangesLoop reports whether the node of the code pane breaks a rule that moves or drops a stage.
+func (v *viewer) ruleChangesLoop() bool {
+	n := v.view().Node(v.situation().Node())
+	return n != nil && node.LoopOf(view.Loop{}, n.Broken) != view.Loop{}
+}
+
+// editedLoop returns the loop in which the user has selected a line, nil if they cannot change it.
+func (v *viewer) editedLoop() *view.Loop {
+	if !v.selectsCode() {
+		return nil
+	}
+	return v.loopAround(v.cursors[frame.SourcePane])
+}
+
+// chosenLoop is editedLoop, also while the user reads a call that they have opened from there.
+func (v *viewer) chosenLoop() *view.Loop {
+	opened := v.cursors[frame.StagesPane]
+	if v.opensCall && opened.Kind == frame.Code && v.hasOwnLoop() && !v.play.On() {
+		return v.loopAround(opened)
+	}
+	return v.editedLoop()
+}
+
+// loopAround returns the loop that has a line of the code pane, nil if the user cannot change it.
+func (v *viewer) loopAround(item frame.Item) *view.Loop {
+	line := nodecode.At(item.Name, int(item.Number))
+	if !nodecode.Find().IsInLoop(line) || v.ruleChangesLoop() {
+		return nil
+	}
+	if loop, isGoFile := v.givenLoop(); !isGoFile {
+		return &loop
+	}
+	return nil
+}
+
+// callOf returns the stage of an item of the code pane, NoStage for none.
+func callOf(item frame.Item) view.Stage {
+	if item.Kind != frame.Code || item.Name != nodecode.File {
+		return view.NoStage
+	}
+	return nodecode.Find().StageOf(nodecode.Line(item.Number))
+}
+
+// selectCall selects the line that has the call of a stage.
+func (v *viewer) selectCall(s view.Stage) {
+	v.cursors[frame.SourcePane] = frame.Item{Kind: frame.Code, Step: v.at, Name: nodecode.File, Number: uint64(nodecode.Find().Stages[s])}
+}
+
+func canChangeLoop(m *Model) bool { return m.Allows(keyaction.ChangeLoop.Name()) }
+
+func whyNoOwnLoop(m *Model) string {
+	if m.state.Settings.Async {
+		return m.T("with AsyncStorageWrites a node has three lanes, and cannot get a loop")
+	}
+	return Unless(m.hasOwnLoop(), m.T("the loop can be changed only in a lab"))
+}
+
+// whyLoopIsFixed returns why no key can change the loop of the code pane, "" if they can.
+func whyLoopIsFixed(m *Model) string {
+	if why := cmp.Or(whyNoOwnLoop(m), m.mode.WhyForbidden(m, "loop all")); why != "" {
+		return why
+	}
+	if _, isGoFile := m.givenLoop(); isGoFile {
+		return m.F("%v runs a loop in Go; edit its file, or type :loop all default", m.situation().Node())
+	}
+	return Unless(!m.ruleChangesLoop(), m.F("%v breaks a rule that changes its loop", m.situation().Node()))
+}
+
+// ShowLoop selects the first call of the Ready loop. It shows the code pane, if needed alone. From a harm, it returns to
+// the loop that has done it.
+func (m *Model) ShowLoop() {
+	if m.ShowsHarm() {
+		returnToLoop(m)
+		return
+	}
+	m.Pause()
+	m.uncoverCode()
+	m.cursors[frame.StagesPane] = frame.Item{}
+	m.editor.Top, m.editor.Held = 0, false
+	m.ClearStatus() // so that the caption explains the call
+	m.makeRoomForLoop()
+	if loop, isGoFile := m.givenLoop(); isGoFile {
+		m.moveCursor(frame.SourcePane, 1)
+	} else {
+		m.selectCall(m.loopRows(loop)[0])
+	}
+}
+
+// BeginLoop is ShowLoop for a new task. It forgets the places of the calls that were switched off before.
+func (m *Model) BeginLoop() {
+	m.resetEditor()
+	m.ShowLoop()
+}
+
+// UnselectCall ends the changing of the loop, so that the code pane shows the Ready's own calls again.
+func (m *Model) UnselectCall() { m.cursors[frame.SourcePane] = frame.Item{} }
+
+// resetEditor gives the calls that are off their usual rows, except in a lesson, which can ask for these.
+func (m *Model) resetEditor() {
+	m.editor = loopedit.Editor{}
+	if m.mode.Lesson() == nil {
+		m.editor.Rows = view.Stages()
+	}
+}
+
+// solvesLoop reports whether the user changes the loop for a task of a lesson.
+func (m *Model) solvesLoop() bool { return m.mode.AwaitsMove(m) && m.hasLoopKeys() && canChangeLoop(m) }
+
+// makeRoomForLoop gives the focus to a code pane that has a row for each call. It reports whether the panes have changed.
+func (m *Model) makeRoomForLoop() bool {
+	page, zoom, showedCode := m.page, m.zoom, m.showsCode
+	rows := frame.LoopRows * m.Frame().OptionRows()
+	hasRoom := func() bool { return m.Layout().Panes[frame.SourcePane].H > rows }
+	if !hasRoom() {
+		m.page, m.zoom, m.showsCode = frame.ReadyPage, false, true
+	}
+	m.focus[m.page] = frame.SourcePane
+	m.zoom = m.zoom || !hasRoom()
+	return m.page != page || m.zoom != zoom || m.showsCode != showedCode && !m.hasLesson()
+}
+
+// loopChange returns a loop after a change to one of its stages, or why that is not possible.
+type loopChange func(m *Model, loop view.Loop, s view.Stage) (changed view.Loop, why string)
+
+func switchCall(m *Model, loop view.Loop, s view.Stage) (view.Loop, string) {
+	return m.loopRows(loop).Switch(loop, s), ""
+}
+
+// moveCall returns the change that moves a call below the next one that is on, or up if by is -1.
+func moveCall(by int) loopChange {
+	return func(m *Model, loop view.Loop, s view.Stage) (view.Loop, string) {
+		if !loop.Has(s) {
+			return loop, m.F("this call is off; %s switches it on", m.KeyOf(keyaction.SwitchCall))
+		}
+		stages := loop.Stages()
+		place := slices.Index(stages, s) + by
+		if place < 0 || place == len(stages) {
+			return loop, m.T("the call cannot move further")
+		}
+		return moveCallTo(stages[place])(m, loop, s)
+	}
+}
+
+// moveCallTo returns the change that moves a call to the row of another one.
+func moveCallTo(target view.Stage) loopChange {
+	return func(m *Model, loop view.Loop, s view.Stage) (view.Loop, string) {
+		rows := m.loopRows(loop).Move(s, target)
+		m.editor.Rows = rows
+		return rows.Loop(loop.Has), ""
+	}
+}
+
+func (v *viewer) loopRows(loop view.Loop) loopedit.Rows { return v.editor.Rows.Of(loop) }
+
+// holdRows keeps a call in the row that it has in a drawn frame. It ignores other items.
+func (v *viewer) holdRows(f *frame.Frame, call frame.Item) {
+	i := slices.IndexFunc(f.HitAreas, func(a frame.HitArea) bool { return a.Item == call && !a.Rect.Empty() })
+	if i < 0 || callOf(call) == view.NoStage {
+		return
+	}
+	loop, _ := v.givenLoop()
+	v.editor.Top = f.HitAreas[i].Rect.Y
+	for _, s := range v.loopRows(loop) {
+		for line, last := nodecode.Find().Of(s); line <= last; line++ {
+			if uint64(line) == call.Number {
+				return
+			}
+			v.editor.Top--
+		}
+	}
+}
+
+// changeCall returns the action that changes the selected call, and gives the loop to all nodes.
+func changeCall(change loopChange) Action {
+	return func(m *Model) {
+		loop, s := m.editedLoop(), callOf(m.cursors[frame.SourcePane])
+		if loop == nil || s == view.NoStage {
+			m.ShowError(m.F("select a call of the loop; %s selects the first one", m.KeyOf(keyaction.ChangeLoop)))
+			return
+		}
+		if m.makeRoomForLoop() {
+			return // the user could not see what the key would change
+		}
+		m.holdRows(m.drawn(), m.cursors[frame.SourcePane])
+		m.editor.Rows = m.loopRows(*loop)
+		changed, why := change(m, *loop, s)
+		if m.Refuse(why) || changed == *loop { // a call can have passed only calls that are off
+			return
+		}
+		m.Begin("loop all "+changed.String(), func(out Outcome) {
+			m.report(out, 0)
+			m.selectCall(s)
+			if out.Err == nil && !out.forked {
+				m.ShowNote(m.T("all nodes have this loop from their next Ready on"))
+			}
+		})
+	}
+}
+
+// dropTarget returns the other call at a cell to which the mouse has dragged the selected one, NoStage for none.
+func (m *Model) dropTarget(x, y int) view.Stage {
+	if m.draggedRow == 0 || m.draggedRow == y || !m.hasLoopKeys() {
+		return view.NoStage
+	}
+	if area := m.drawn().HitAt(x, y); area != nil && callOf(area.Item) != callOf(m.cursors[frame.SourcePane]) {
+		return callOf(area.Item)
+	}
+	return view.NoStage
+}
+
+// dropCall moves the selected call to the row of another one, at the end of a drag.
+func dropCall(m *Model, target view.Stage) {
+	if !m.Refuse(m.row(keyaction.LaterCall).whyNot(m)) {
+		changeCall(moveCallTo(target))(m)
+	}
+}
+
+// loopHints returns the keys with which the bottom line begins while the user changes the loop, or watches its harm.
+func (m *Model) loopHints() (hints []frame.Hint) {
+	if m.ShowsHarm() {
+		return []frame.Hint{m.hintFor(keyaction.Leave, m.Within("key", "back to the loop"))}
+	}
+	if !m.hasLoopKeys() {
+		return nil
+	}
+	if len(m.Hints(keyaction.SwitchCall)) == 0 {
+		return m.Hints(keyaction.WhatBreaks)
+	}
+	return append(m.Hints(m.possibleChanges()...), m.hintFor(keyaction.Down, m.Within("key", "select")))
+}
+
+// possibleChanges returns the actions of loopKeys that do something with the selected line.
+func (m *Model) possibleChanges() []keyaction.ID {
+	loop, s := m.editedLoop(), callOf(m.cursors[frame.SourcePane])
+	if loop == nil || s == view.NoStage {
+		return []keyaction.ID{keyaction.WhatBreaks}
+	}
+	actions, stages := []keyaction.ID{keyaction.WhatBreaks, keyaction.SwitchCall}, loop.Stages()
+	if loop.Has(s) && s != stages[0] {
+		actions = append(actions, keyaction.EarlierCall)
+	}
+	if loop.Has(s) && s != stages[len(stages)-1] {
+		actions = append(actions, keyaction.LaterCall)
+	}
+	return actions
+}
+
+// loopButtons returns the buttons that replace these keys on a touch screen, nil for none. They stay while a command runs.
+func (m *Model) loopButtons() (all []Button) {
+	if m.ShowsHarm() {
+		return []Button{{keyaction.ChangeLoop.Name(), m.Within("key", "back to the loop")}}
+	}
+	if !m.hasLoopKeys() || !canChangeLoop(m) {
+		return nil
+	}
+	for _, id := range loopActions {
+		all = append(all, m.ButtonFor(id))
+	}
+	return all
+}

@@ -1,0 +1,98 @@
+package screen
+
+import (
+	"fmt"
+	"slices"
+
+	"raftviz/cluster/view"
+	"raftviz/ui/internal/pane/offer"
+	"raftviz/ui/screen/keyaction"
+)
+
+// This file has the menu of membership changes.
+
+// nodeObstacle returns the obstacle for a change of one node.
+type nodeObstacle func(*view.View, view.NodeID) offer.Obstacle
+
+// memberItems returns the menu of membership changes. A row names the selected node if it applies to it, and else the first
+// node to which it applies, a running one if there is one.
+func memberItems(m *Model) []Item {
+	return listChanges(m, func(obstacle nodeObstacle) view.NodeID {
+		v := m.view()
+		applies := func(n *view.Node) bool { return obstacle(v, n.ID).Remedy != offer.OtherNode }
+		running := v.Where(func(n *view.Node) bool { return n.Up && applies(n) })
+		if fitting := append(running, v.Where(applies)...); len(fitting) > 0 && !applies(m.node()) {
+			return fitting[0]
+		}
+		return m.selected
+	})
+}
+
+// changesOf returns the menu for one node.
+func changesOf(m *Model, id view.NodeID) []Item {
+	return listChanges(m, func(nodeObstacle) view.NodeID { return id })
+}
+
+// listChanges returns the items. They add a node with the lowest ID that was never used, or change the node that choose returns.
+func listChanges(m *Model, choose func(nodeObstacle) view.NodeID) []Item {
+	v := m.view()
+	change, free, unused := offer.Change(v), view.NodeID(view.MaxNodes), v.Unused()
+	if len(unused) > 0 {
+		free = unused[0]
+	}
+	full := Unless(len(unused) > 0, m.T("all nine nodes have been used"))
+	learner, member, voter := choose(offer.Promote), choose(offer.Remove), choose(offer.Transfer)
+	isLearner := func(c *view.Config) bool { return slices.Contains(c.Learners, learner) }
+	isMember := func(c *view.Config) bool { return c.Has(member) }
+	items := []Item{
+		m.warnOrDisable(change, Item{Key: "a", Does: m.F("add %v as a voter", free), Line: fmt.Sprintf("add %d", free), disabled: full}),
+		m.warnOrDisable(change, Item{Key: "l", Does: m.F("add %v as a learner", free), Line: fmt.Sprintf("add %d learner", free), disabled: full}),
+		m.warnIfFits(isLearner, offer.Promote(v, learner), Item{Key: "p", Does: m.F("promote %v to a voter", learner), Line: "promote " + v.Word(learner), onNode: true}),
+		m.warnIfFits(isMember, offer.Remove(v, member), Item{Key: "r", Does: m.F("remove %v", member), Line: "remove " + v.Word(member), onNode: true}),
+		m.unlessObstacle(offer.Transfer(v, voter), Item{Key: "t", Does: m.F("transfer leadership to %v", voter), Line: "transfer " + v.Word(voter), onNode: true}),
+		m.warnOrDisable(change, Item{Key: "c", Does: m.T("change several members at once"), Line: "change ", Complete: true}),
+		m.unlessObstacle(offer.LeaveJoint(v), Item{Key: "J", Does: m.T("leave the joint configuration"), Line: "leave-joint"}),
+	}
+	if id := choose(offer.AddAgain); !offer.AddAgain(v, id).Exists() && !m.mode.Traits().realTime {
+		again := Item{Key: "A", Does: m.F("add the removed %v again", id), Line: "add " + v.Word(id) + " again", onNode: true}
+		again.About = m.T("this is unsafe, because an ID must be used only once; the node needs a restart then")
+		items = append(items, m.warnIfFits(func(c *view.Config) bool { return !c.Has(id) }, change, again))
+	}
+	return items
+}
+
+// warnIfFits is warnOrDisable for a request that reaches raft only if it fits the leader's configuration.
+func (m *Model) warnIfFits(fits func(*view.Config) bool, o offer.Obstacle, it Item) Item {
+	if leader := m.view().Node(m.view().Leader()); leader == nil || !fits(leader.Config) {
+		return m.unlessObstacle(o, it)
+	}
+	return m.warnOrDisable(o, it)
+}
+
+// warnOrDisable is unlessObstacle for a change. If raft would turn it into a no-op entry, the user can try that.
+func (m *Model) warnOrDisable(o offer.Obstacle, it Item) Item {
+	isAboutItem := o.Remedy == offer.OtherNode || o.Remedy == offer.NoRemedy
+	if !o.Exists() || isAboutItem || !offer.ReplacesChange(m.view()) {
+		return m.unlessObstacle(o, it)
+	}
+	warned := it
+	warned.warning = m.F("%s, so raft will turn a change into a no-op entry", m.Say(o.Why))
+	if !m.canRunFirst(o) {
+		warned.warning = m.joined(warned.warning, m.remedyFromDialog(o, keyaction.MenuClose))
+		return warned
+	}
+	asks := it
+	asks.About, asks.Act = m.Say(o.Why), func(m *Model) { m.askWhetherToWait(it, warned) }
+	return asks
+}
+
+// askWhetherToWait lets the user make a change after the pending one, or at once.
+func (m *Model) askWhetherToWait(change, warned Item) {
+	later := &Menu{Title: change.Does, Items: func(m *Model) []Item { // the first change can bring a new obstacle
+		return []Item{m.unlessObstacle(offer.Change(m.view()), change)}
+	}}
+	wait := Item{Key: "w", Does: m.T("wait, and then propose it"), Act: later.chooseAfterRun}
+	wait.About = m.T("raft takes one change at a time, so the cluster runs first")
+	warned.Key, warned.Does, warned.onNode = "n", m.T("propose it too early"), false
+	m.OpenMenu(Menu{Title: change.Does, Items: func(*Model) []Item { return []Item{wait, warned} }})
+}

@@ -1,0 +1,225 @@
+package screen
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/screen/keyaction"
+)
+
+// This file has the actions that go to another step, without changing the cluster.
+
+// look returns the action that runs a line to go to another step. It pauses a lab that plays.
+func look(line string) Action {
+	return func(m *Model) {
+		m.Pause()
+		m.seenUpTo = max(m.seenUpTo, m.at)
+		m.Run(line)
+	}
+}
+
+// Forward shows the next step. At the newest one, it makes a step.
+func Forward(m *Model) {
+	if m.Past() {
+		m.noteDeparture(byStep)
+		look("forward")(m)
+	} else {
+		step(m)
+	}
+}
+
+// stepBack shows the previous step.
+func stepBack(m *Model) {
+	if !m.retrace(byStep) {
+		look("back")(m)
+	}
+}
+
+func (m *Model) lookAt(step int) { look(fmt.Sprintf("goto %d", step))(m) }
+
+// toNewest is the command that goes to the newest step. The screen then also shows the steps that follow.
+const toNewest = "goto newest"
+
+func lookAtNewest(m *Model) {
+	m.cursors[frame.SpaceTimePane] = frame.Item{} // else a live cluster's screen stays there: see staysAtStep
+	look(toNewest)(m)
+}
+
+// undo takes back the last command. If the lab plays, it pauses first, because it would make the same steps again.
+func undo(m *Model) {
+	m.Pause()
+	m.Begin("undo", func(out Outcome) {
+		m.report(out, 0)
+		if out.Err != nil {
+			return
+		}
+		m.status = frame.Status{Line: out.Line, Note: m.joined(strings.TrimSpace(m.Say(out.Output)), m.F("%s runs it again", m.KeyOf(keyaction.Redo)))}
+	})
+}
+
+// redo runs the command again that undo has taken back.
+func redo(m *Model) {
+	before := m.at
+	m.Begin("redo", func(out Outcome) {
+		m.report(out, 0)
+		if m.mode.Traits().narrated && !m.hasResult(out) {
+			m.tell(before)
+		}
+	})
+}
+
+func lookAtOldest(m *Model) { m.lookAt(m.trace.oldest) }
+
+// lookAtConflict goes to the step in which the violation was found, or from there to the earlier
+// step that it contradicts. It says which property is violated, and names both steps.
+func lookAtConflict(m *Model) {
+	v := m.violation()
+	step := v.Steps[1]
+	if m.at == step {
+		step = v.Steps[0]
+	}
+	m.Pause()
+	m.Begin(fmt.Sprintf("goto %d", step), func(out Outcome) {
+		m.report(out, 0)
+		if out.Err != nil {
+			return
+		}
+		m.status.Note = m.Say(v)
+		if m.cutsStatus() {
+			m.OpenText(out.Line, m.status.Note)
+		}
+	})
+}
+
+// stepKind is a kind of step that a key goes back over.
+type stepKind struct {
+	is func(t *trace, i int) bool
+	// none says that there is no such step, and line is the command that makes one. noneNear says that there is none in the last
+	// frame.LookBack steps.
+	none, noneNear say.Word
+}
+
+var (
+	stages     = stepKind{ofKind(view.KindStage), "no stage ran before this step", "no stage ran in the last %s steps"}
+	readies    = stepKind{ofKind(view.KindTake), "no Ready was taken before this step", "no Ready was taken in the last %s steps"}
+	deliveries = stepKind{ofKind(view.KindDeliver), "no message was delivered before this step", "no message was delivered in the last %s steps"}
+	rounds     = stepKind{beginsRound, "no node ticked before this step", "no node ticked in the last %s steps"}
+)
+
+func ofKind(k view.Kind) func(*trace, int) bool {
+	return func(t *trace, i int) bool { return t.step(i).Kind == k }
+}
+
+// beginsRound reports whether a step is the first tick of a round. The nodes tick one after
+// another, in the order of their numbers.
+func beginsRound(t *trace, i int) bool {
+	s, before := t.step(i), t.step(max(i-1, 0))
+	return s.Kind == view.KindTick && (before.Kind != view.KindTick || before.Node >= s.Node)
+}
+
+// last returns the last step of this kind up to number `at`. It searches frame.LookBack steps, and
+// returns 0 if none is of this kind. Step 0 itself never is.
+func (k stepKind) last(t *trace, at int) int {
+	for i := at; i > max(at-frame.LookBack, t.oldest); i-- {
+		if k.is(t, i) {
+			return i
+		}
+	}
+	return 0
+}
+
+// backOver returns the action that goes to the step before the last one of this kind.
+func backOver(k stepKind) Action {
+	return func(m *Model) { m.lookAt(k.last(&m.trace, m.at) - 1) }
+}
+
+// whyNone returns a function that says why backOver(k) can do nothing.
+func whyNone(k stepKind) Reason {
+	return func(m *Model) string {
+		switch {
+		case k.last(&m.trace, m.at) > 0:
+			return ""
+		case m.at-m.trace.oldest < frame.LookBack:
+			return m.Say(k.none)
+		}
+		return m.F(string(k.noneNear), thousands(frame.LookBack))
+	}
+}
+
+// toNext returns the action that goes to the next recorded step of the selected node for which is reports true. none
+// says that there is no such step, and line is the command that makes one.
+func toNext(is func(*view.Step) bool, none say.Word, line string) Action {
+	return func(m *Model) {
+		for i := m.at + 1; i <= m.trace.newest(); i++ {
+			if s := m.trace.step(i); s.Node == m.selected && is(s) {
+				m.lookAt(i)
+				return
+			}
+		}
+		problem := m.F(string(none), m.selected)
+		if whyNoChange(m) == "" {
+			problem = m.joined(problem, m.F("the command :%s starts a branch here", m.lineFor(line)))
+		}
+		m.ShowError(problem)
+	}
+}
+
+func runsStage(s *view.Step) bool { return s.Kind == view.KindStage }
+
+// endsReady reports whether a step has told raft that work is done: with Advance, or with the responses of a storage thread.
+func endsReady(s *view.Step) bool {
+	if len(s.Events) > 0 && s.Events[0].Kind == view.RanStatement { // a program can do more before and after Advance
+		return s.View.Node(s.Node).Ready == nil
+	}
+	return runsStage(s) && s.Stage == view.Advance || s.Kind == view.KindResponses
+}
+
+func isTick(s *view.Step) bool { return s.Kind == view.KindTick }
+
+func lookAtSelected(m *Model) {
+	step, _ := m.selectedStep()
+	m.lookAt(step)
+}
+
+func whyNoSelectedStep(m *Model) string {
+	switch step, ok := m.selectedStep(); {
+	case !ok:
+		return m.F("the selected item has no step; %s and %s select another one", m.KeyOf(keyaction.Down), m.KeyOf(keyaction.Up))
+	case step == m.at:
+		return m.F("this is step %d already", step)
+	}
+	return ""
+}
+
+// sentIn returns the step that sent a message that is in flight at step `at`. If none of the last
+// frame.LookBack steps did, it returns at.
+func (t *trace) sentIn(message, at int) int {
+	for i := min(at, t.newest()); i >= t.oldest && i > at-frame.LookBack; i-- {
+		if sends(t.step(i), message) {
+			return i
+		}
+	}
+	return at
+}
+
+// sends reports whether a step has sent a message, or has created it as a duplicate of another one.
+func sends(s *view.Step, message int) bool {
+	return slices.ContainsFunc(s.Events, func(e view.Event) bool {
+		return e.Kind == view.Duplicated && int(e.Count) == message ||
+			slices.ContainsFunc(e.SentMessages(), func(msg *view.Message) bool { return msg.ID == message })
+	})
+}
+
+// deselectSpaceTime deselects the item of the space-time view if it is not visible any more. The
+// view shows only the steps around the current one.
+func (m *Model) deselectSpaceTime() {
+	const p = frame.SpaceTimePane
+	m.tops[p] = 0
+	if m.cursors[p] != (frame.Item{}) && (m.page != frame.SpaceTimePage || m.width == 0 || m.drawn().Tops[p] != 0) {
+		m.cursors[p] = frame.Item{}
+	}
+}

@@ -1,0 +1,193 @@
+package screen
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"time"
+
+	"raftviz/cluster/command"
+	"raftviz/cluster/session"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/screen/cmdrunner"
+	"raftviz/ui/screen/keyaction"
+	"raftviz/ui/screen/player"
+)
+
+// This file has the actions that play and pause a cluster.
+
+// Plays reports whether the player is on.
+func (s *shown) Plays() bool { return s.play.On() }
+
+// Speed returns the speed of the player.
+func (s *shown) Speed() player.Speed { return s.play.Speed }
+
+// PlayRecorded starts the player at the shown step, for steps that exist already.
+func (m *Model) PlayRecorded() {
+	m.play.Start(true)
+	m.scheduleSteps()
+}
+
+// EndReplay stops a player that has begun with recorded steps, if none of them is left.
+func (m *Model) EndReplay() {
+	if m.play.On() && m.play.Replays() && !m.Past() {
+		m.Pause()
+	}
+}
+
+// scheduleSteps starts a timer for the next steps if the player is on.
+func (m *Model) scheduleSteps() {
+	if !m.play.On() {
+		return
+	}
+	due := m.play.Due(m.playSteps)
+	m.Async(After(m.untilNextStep(), due))
+}
+
+// untilNextStep returns how long the player shows the present step.
+func (m *Model) untilNextStep() time.Duration {
+	if m.showsFinding() {
+		return cmp.Or(m.explored.stay(m), m.play.Interval())
+	}
+	return m.mode.Stay(m)
+}
+
+// Stay shows a tick that has no effect for one frame only, so that nobody has to watch how the nodes wait. The first view
+// gives the eyes time to follow a message. The ring takes that time from the stages in which nothing travels.
+func (labMode) Stay(m *Model) time.Duration {
+	switch s := m.trace.step(m.at); {
+	case s.Kind == view.KindTick && len(s.Events) == 1:
+		return player.Frame
+	case m.page != frame.ClusterPage || m.play.Speed > player.Normal:
+	case slices.ContainsFunc(s.Events, travels):
+		return max(m.play.Interval(), travelTime)
+	case m.showsRing() && (s.Kind == view.KindTake || s.Kind == view.KindStage && !s.Stage.Sends()):
+		return m.play.Interval() / 2
+	}
+	return m.play.Interval()
+}
+
+// travelTime is enough for a motion with all its pictures.
+const travelTime = 500 * time.Millisecond
+
+// travels reports whether an event moves a client's request, its answer, or a message that is no heartbeat.
+func travels(e view.Event) bool {
+	isNews := func(m *view.Message) bool { return !m.IsPlainHeartbeat() }
+	switch e.Kind {
+	case view.Sent:
+		return slices.ContainsFunc(e.Subject.(*view.Ready).Messages, isNews)
+	case view.Delivered:
+		return isNews(e.Subject.(*view.Message))
+	}
+	return e.Kind == view.Proposed || e.Kind == view.Acknowledged
+}
+
+// motionTime returns how long things move in the present step.
+func (m *Model) motionTime() time.Duration {
+	if m.mode.PlaysStep(m) {
+		return m.mode.Stay(m)
+	}
+	return min(m.untilNextStep(), max(m.play.Interval(), labMode{}.Stay(m)))
+}
+
+// step runs the next step, or shows the next recorded one. If steps come without a key press, it only pauses them.
+func step(m *Model) {
+	if m.playing() {
+		TogglePlay(m)
+		return
+	}
+	if !m.Busy() {
+		m.noteDeparture(byStep)
+	}
+	m.Run(m.nextStep(1))
+}
+
+// TogglePlay plays or pauses, and says so.
+func TogglePlay(m *Model) {
+	switch {
+	case m.play.On():
+		m.Pause()
+		m.status = frame.Status{Line: m.status.Line, Note: m.T("paused")}
+		m.tell(m.at)
+	case m.clusterRuns() && !m.Past():
+		m.Run("pause")
+	case m.mode.Traits().realTime && !m.Past():
+		m.Run("resume")
+	default:
+		m.startPlaying()
+		m.playSteps()
+	}
+}
+
+// pausesPlayer lets a typed "pause" stop the player of a lab, and reports whether it has. "resume" does not start the player,
+// because a pasted script must make the steps that it makes in a file.
+func pausesPlayer(m *Model, line string) bool {
+	if !m.play.On() || m.mode.Traits().realTime || command.SpecOf(line) != command.Find("pause") {
+		return false
+	}
+	m.Perform(keyaction.Play)
+	return true
+}
+
+func (m *Model) startPlaying() {
+	m.play.Start(m.replays())
+	m.status = frame.Status{Line: m.nextStep(1), Note: m.F("playing; %s or %s pauses", m.KeyOf(keyaction.Play), m.KeyOf(keyaction.Step))}
+}
+
+// pauseLab pauses the player if it works, and says so. A live cluster goes on.
+func (m *Model) pauseLab() {
+	if m.play.On() {
+		TogglePlay(m)
+	}
+}
+
+// playSteps makes or shows the steps for one frame, unless a command runs. It schedules the next ones.
+func (m *Model) playSteps() {
+	switch {
+	case m.running != nil:
+	case m.showsFinding() && m.explored.ofProgram && m.at < m.explored.end:
+		m.playOn(m.explored.stride(m.at, m.play.Steps()))
+	default:
+		m.mode.PlayNext(m)
+	}
+	m.scheduleSteps()
+}
+
+func (labMode) PlayNext(m *Model) { m.playOn(m.play.Steps()) }
+
+// playOn makes or shows some steps for the player.
+func (m *Model) playOn(steps int) {
+	before := m.at
+	m.Begin(m.nextStep(steps), func(out Outcome) {
+		switch {
+		case errors.Is(out.Err, cmdrunner.ErrStopped):
+			m.report(out, 0)
+		case out.Err != nil:
+			m.report(out, 0)
+			m.SelectActingNode() // its step has reached a breakpoint, or has violated a property
+		case m.problemOf(out) != "" || m.readValue(out) != "":
+			m.report(out, 0)
+			m.holdResult()
+		case m.play.Replays() && !m.Past():
+			m.Pause()
+			m.ShowNote(cmp.Or(m.Say(m.mode.Traits().Newest), m.F("this is the newest step; %s runs new steps", m.KeyOf(keyaction.Play))))
+			m.tell(before)
+		default:
+			m.tell(before)
+		}
+	}, session.Continued)
+}
+
+// changeSpeed returns an action that chooses the next higher speed, or the next lower one if by is
+// -1.
+func changeSpeed(by int) Action {
+	return func(m *Model) {
+		if !m.play.ChangeSpeed(by) {
+			m.ShowError(m.F("%v is the limit", m.play.Speed))
+			return
+		}
+		m.ShowNote(m.F("speed %v: %s per second", m.play.Speed, m.steps(int(m.play.Speed))))
+		m.scheduleSteps()
+	}
+}

@@ -1,0 +1,254 @@
+package screen
+
+import (
+	"path/filepath"
+	"slices"
+	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/cluster"
+	"raftviz/cluster/command"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/caption/subject"
+	"raftviz/ui/screen/keyaction"
+)
+
+// programMode is a lab whose nodes are processes of the user's program. Only the command line and startexample.go make one.
+// Lessons, examples and links open screens with sessions of their own.
+type programMode struct {
+	narrator
+	// title names the program in the header.
+	title string
+	// script is the path of a script to load at the start, "" for none.
+	script string
+	// edited is a file that has changed since the build that editedLab runs, "" for none.
+	edited    string
+	editedLab *cluster.Lab
+	// seenLab and seenAt are the step that was shown at the last search for trouble.
+	seenLab *cluster.Lab
+	seenAt  int
+	// direct is the last warning about a direct request that the user has got.
+	direct *say.Text
+	// end removes the build of a program that the home screen has started. It is nil for another one.
+	end func()
+}
+
+const (
+	// rebuildLine builds the program again.
+	rebuildLine = "rebuild"
+	// editInterval is the time between two searches for an edit.
+	editInterval = time.Second
+)
+
+// titleOf returns the folder of a program as the user has written it. If that is long or has no name, it returns the name.
+func titleOf(folder string) string {
+	const maxWidth = 14
+	if whole, err := filepath.Abs(folder); err == nil && (grid.Width(folder) > maxWidth || filepath.Clean(folder) == ".") {
+		folder = filepath.Base(whole)
+	}
+	return grid.Clip(say.Printable(folder), maxWidth)
+}
+
+func (p *programMode) Traits() Traits {
+	t := p.narrator.Traits()
+	t.Back = say.Word("Back to your program")
+	return t
+}
+
+func (p *programMode) Start(m *Model, lines []string) {
+	supplyTourKeys(m)
+	m.Begin(lines[0], func(Outcome) {
+		m.markAllSaved()
+		p.welcome(m)
+		greet(m)
+		if p.end != nil {
+			openTours(m)
+		}
+		if p.watchFiles(m); p.script != "" {
+			m.Run("load " + command.Quote(p.script))
+		}
+	})
+}
+
+// greet shows the first caption. It offers the walk, or says why there is none.
+func greet(m *Model) {
+	about := m.T("Each node is a process of your program.")
+	if program := m.trace.lab.Program(); program.NoLines != nil {
+		about = m.F("%s.", program.NoLines)
+	} else if m.runsExample() {
+		about = m.F("Each node is a process of etcd's own raftexample %s.", program.Example.Version)
+	}
+	keys := howToBegin(m)
+	if m.runsExample() && m.recordsLines() { // all of it fits into two rows of 80 columns
+		keys = subject.Sentences(keyAfterRequest(m), m.F(":%s has five tours.", examplesWord))
+	}
+	m.explain(subject.Sentences(about, keys))
+}
+
+func howToBegin(m *Model) string {
+	if !m.recordsLines() {
+		return howToStep(m)
+	}
+	return m.F("Press %s to read it line by line, %s for its calls, %s for a Ready, or %s for a statement.",
+		m.KeyOf(keyaction.NextLine), m.KeyOf(keyaction.Calls), m.KeyOf(keyaction.NextReady), m.KeyOf(keyaction.Step))
+}
+
+func (p *programMode) Update(m *Model, msg tea.Msg) {
+	m.walkToStop()
+	m.updateWalk()
+	p.stopAtTrouble(m)
+	p.narrator.Update(m, msg)
+	p.warnOfDirectRequest(m)
+}
+
+// warnOfDirectRequest says once for each such request that a replay will lack it.
+func (p *programMode) warnOfDirectRequest(m *Model) {
+	if m.Busy() || !m.runsProgram() {
+		return
+	}
+	if warning := m.trace.lab.Processes().DirectRequest.Load(); warning != nil && warning != p.direct {
+		p.direct = warning
+		m.Pause()
+		m.ShowError(m.Say(warning))
+	}
+}
+
+func (p *programMode) Close() error {
+	if p.end != nil {
+		p.end()
+	}
+	return nil
+}
+
+func (p *programMode) Show(m *Model, f *frame.Frame) {
+	f.Title = p.title
+	if m.runsExample() {
+		f.Title = m.titleOfExample(p.title)
+	}
+}
+
+func (p *programMode) Share(*Model) (SharedLink, error) {
+	return SharedLink{}, say.Errorf("a link cannot run your program; :save FILE writes a script for raftviz debug --run")
+}
+
+// watchFiles looks for an edit in the background, again and again. It rests while another screen covers this one.
+func (p *programMode) watchFiles(m *Model) {
+	lab := m.trace.lab
+	m.Async(tea.Tick(editInterval, func(time.Time) tea.Msg {
+		file := lab.Program().Edited()
+		return timer(func() {
+			p.noteEdit(m, lab, file)
+			p.watchFiles(m)
+		})
+	}))
+}
+
+// noteEdit takes the result of a search. The caption tells of an edit once, and the bottom line until the next build.
+func (p *programMode) noteEdit(m *Model, lab *cluster.Lab, file string) {
+	isNews := file != "" && p.edited == "" && lab == m.trace.lab
+	p.edited, p.editedLab = file, lab
+	showsFailedBuild := m.status.Error && m.status.Line == rebuildLine
+	if isNews && !m.Busy() && !showsFailedBuild {
+		m.ClearStatus()
+		m.explain(m.F("%s has changed. The command :%s builds the program again, and repeats your commands.", file, rebuildLine))
+	}
+}
+
+func (p *programMode) FirstKeys(m *Model, _ []frame.Hint) (keys []frame.Hint, more bool) {
+	if m.Busy() {
+		return nil, true
+	}
+	if p.edited != "" && p.editedLab.Program() == m.trace.lab.Program() {
+		keys = []frame.Hint{{Key: ":" + rebuildLine, Does: m.F("(%s has changed)", filepath.Base(p.edited))}}
+	}
+	if m.isTouring() {
+		return m.tourHints(), false
+	}
+	if m.shownWalk() != nil {
+		return append(keys, m.walkHints()...), false
+	}
+	return keys, true
+}
+
+// PlayNext makes the steps of a frame one by one, so that the player can stop at each.
+func (p *programMode) PlayNext(m *Model) {
+	if m.shownWalk() != nil && m.stopsWithinStep(runForward) {
+		return
+	}
+	for left := m.play.Steps(); left > 0 && m.play.On() && !m.Busy(); left-- {
+		m.playOn(1)
+		p.stopAtTrouble(m)
+	}
+}
+
+// stopAtTrouble looks for a failure or a breach in the shown step, and in those that the user has just passed. It pauses, and
+// selects the node, so that the code pane has the line.
+func (p *programMode) stopAtTrouble(m *Model) {
+	if m.Busy() || p.seenLab == m.trace.lab && p.seenAt == m.at {
+		return
+	}
+	first := m.at
+	if p.seenLab == m.trace.lab {
+		first = min(p.seenAt+1, m.at)
+	}
+	p.seenLab, p.seenAt = m.trace.lab, m.at
+	id, text := m.troubleSince(first)
+	if id == 0 || m.showsFinding() { // its narrator tells the trouble, and plays on to the harm
+		return
+	}
+	m.Pause()
+	tellsOtherError := m.status.Error && m.view().Node(id).Failure == nil
+	if !m.pinned && !tellsOtherError {
+		m.selectNode(id)
+	}
+	if !m.status.Error { // an error has the failure already, or a violation
+		m.dropExplanation()
+		m.status = frame.Status{Line: m.status.Line, Note: m.joined(oneLine(text), m.status.Note), Error: true}
+	}
+}
+
+// troubleSince describes a failure, or else the first breach, from a step up to the shown one. id is 0 for neither.
+func (m *Model) troubleSince(first int) (id view.NodeID, text string) {
+	before := &m.trace.step(max(first-1, 0)).View
+	for _, n := range m.view().Nodes {
+		if was := before.Node(n.ID); n.Failure != nil && (was == nil || was.Failure != n.Failure) {
+			return n.ID, m.F("%v stopped: %s", n.ID, n.FailureText())
+		}
+	}
+	for _, b := range m.trace.lab.Breaches(m.at) {
+		if b.Step >= first {
+			return b.Node, m.Say(b)
+		}
+	}
+	return 0, ""
+}
+
+// runsProgram reports whether the nodes are processes of the user's program.
+func (s *shown) runsProgram() bool { return s.trace.program != nil }
+
+// worksHere reports false if the command of a key or of a menu does not work with the user's program. Of a line that is not
+// complete, only the name counts.
+func (s *shown) worksHere(line string) bool {
+	if !s.runsProgram() || command.SpecOf(line) == nil {
+		return true
+	}
+	c, err := command.Parse(line)
+	if err != nil {
+		c = command.Command{Spec: command.SpecOf(line)}
+	}
+	return c.CheckProgram() == nil || s.runsExample() && c.Spec.Does(command.TakesSnapshot)
+}
+
+// possibleItems leaves out the items that do not work with the user's program.
+func possibleItems(m *Model, items []Item) []Item {
+	return slices.DeleteFunc(items, func(it Item) bool {
+		if len(it.endings) > 0 {
+			it.Line += it.endings[0]
+		}
+		return !m.worksHere(it.Line)
+	})
+}

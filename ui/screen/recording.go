@@ -1,0 +1,165 @@
+package screen
+
+import (
+	"context"
+	"fmt"
+	"strconv"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/session"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/link"
+	"raftviz/ui/screen/keyaction"
+)
+
+// Recording is the recording of a real cluster, as the screen needs it. Nobody can change its steps.
+type Recording struct {
+	session *session.Session
+	report  *frame.Report
+	// files has the content of the disk view for the members that it has shown already.
+	files map[view.NodeID]*frame.Disk
+}
+
+// NewRecording returns the recording that a report is about.
+func NewRecording(report *frame.Report) *Recording {
+	return &Recording{session: session.Recorded(report.Recording), report: report, files: map[view.NodeID]*frame.Disk{}}
+}
+
+// filesOf returns the content of the disk view for a member. newest is the number of the last step.
+func (r *Recording) filesOf(id view.NodeID, newest int) *frame.Disk {
+	if r.files[id] == nil {
+		d := &frame.Disk{Node: id, Step: newest, Listing: r.report.Listing(id)}
+		if d.Listing == nil {
+			d.Err = say.Errorf("the data directory of this member was not opened")
+		}
+		r.files[id] = d
+	}
+	return r.files[id]
+}
+
+// recordedMode shows the recording of a screen.
+type recordedMode struct {
+	labMode
+	*Recording
+}
+
+func (recordedMode) Traits() Traits {
+	return Traits{ReadOnly: true, Back: "Back to the recording", Newest: "this is the last step of the recording",
+		Past: "This is a recording of a real cluster. You can look at each step, but change nothing."}
+}
+
+func (r recordedMode) Update(m *Model, _ tea.Msg) {
+	if m.page == frame.DiskPage {
+		m.known.finding = finding{lab: m.trace.lab, disk: r.filesOf(m.selected, m.trace.newest())}
+	}
+}
+
+func (r recordedMode) Show(m *Model, f *frame.Frame) {
+	f.Title, f.About, f.Report = m.T("recording"), "", r.report
+}
+
+func (recordedMode) Place(m *Model) (string, link.Link) { return m.T("your own cluster"), link.Link{} }
+
+func (recordedMode) WayBack(*Model) Action { return nil }
+
+func (recordedMode) WhyFixed(m *Model) string {
+	if whyNoRepair(m) == "" {
+		return m.F("this is a recording, which cannot be changed; %s starts a lab from copies of its data directories", m.KeyOf(keyaction.Repair))
+	}
+	return m.T("this is a recording, which cannot be changed")
+}
+
+func (r recordedMode) Close() error {
+	if r.report.Remove == nil {
+		return nil
+	}
+	return r.report.Remove()
+}
+
+// tryRepair opens the screen of a lab that starts from copies of the data directories.
+func tryRepair(m *Model) {
+	m.prepare(m.T("lab"), func(context.Context) (Options, error) {
+		on, err := m.recording.report.Lab()
+		return Options{Session: on}, err
+	})
+}
+
+// whyNoRepair returns why no lab can start from the files of the recording, "" if one can.
+func whyNoRepair(m *Model) string {
+	switch {
+	case !m.recorded():
+		return m.T("this key starts a lab from the files of a real cluster, after raftviz open DIR")
+	case !m.recording.report.HasData():
+		return m.T("a lab needs data directories, and none was opened")
+	}
+	return ""
+}
+
+// model returns the screen for the recording. It begins with the step of the first incident in the report.
+func (r *Recording) model(palette *grid.Palette) *Model {
+	first := ""
+	if len(r.report.Steps) > 0 {
+		first = fmt.Sprintf("goto %d", r.report.Steps[0])
+	}
+	m := newModel(r.session, palette, first)
+	m.mode, m.recording = recordedMode{Recording: r}, r
+	m.page, m.hidden = frame.ReportPage, keyaction.View(frame.InsidePage)
+	return m
+}
+
+// openReported shows what is selected in the report: the steps of an incident, or the text of a log line.
+func openReported(m *Model) {
+	t := m.cursor(frame.ReportPane)
+	if len(m.recording.report.Steps) == 0 {
+		m.ShowError(m.T("the report has no incident"))
+		return
+	}
+	switch t.Kind {
+	case frame.Incident, frame.ReportRow:
+		m.lookAt(t.Step)
+		m.page, m.zoom = frame.SpaceTimePage, false
+	case frame.Source:
+		i, _ := strconv.Atoi(t.Name)
+		place := m.recording.report.Sources(int(t.Number))[i]
+		if place.Line == 0 { // a data directory has records instead of lines
+			m.lookAt(m.recording.report.Steps[t.Number])
+			m.page, m.zoom = frame.LogsPage, false
+			return
+		}
+		text, err := m.recording.report.Line(place)
+		if err != nil {
+			m.ShowError(m.Say(err))
+			return
+		}
+		m.OpenText(place.String(), text)
+	}
+}
+
+// reportHint returns what openReported does with the selected item.
+func (v *viewer) reportHint() string {
+	if v.cursor(frame.ReportPane).Kind == frame.Source {
+		return v.language.Within("key", "show the line")
+	}
+	return v.language.Within("key", "show it step by step")
+}
+
+func showReport(m *Model) { m.showView(frame.ReportPage) }
+
+// whyNoReport returns why there is no report, "" if there is one.
+func whyNoReport(m *Model) string {
+	return Unless(m.recorded(), m.T("only recordings of real clusters have a report"))
+}
+
+// Start shows in the status row how to go from the report to the steps and back.
+func (r recordedMode) Start(m *Model, lines []string) {
+	m.Begin(lines[0], func(Outcome) {
+		m.status = frame.Status{}
+		if len(r.report.Steps) > 0 {
+			m.status.Note = m.F("%s shows the incident step by step, %s shows the report again", m.KeyOf(keyaction.Inspect), m.KeyOf(keyaction.View(frame.ReportPage)))
+		}
+	})
+}

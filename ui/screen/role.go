@@ -1,0 +1,119 @@
+package screen
+
+import (
+	"context"
+	"os"
+	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/cluster/session"
+	"raftviz/ui/frame"
+	"raftviz/ui/screen/display"
+	"raftviz/ui/screen/player"
+	"raftviz/walkthrough"
+)
+
+// Role is the part that a user has: alone at this machine, the presenter of a class, or a guest. It is chosen when the
+// program starts, and all of the user's screens share it.
+type Role interface {
+	Rights() Rights
+	// Display returns the first guess about the user's terminal. A message of that type replaces it.
+	Display() display.Display
+	// NewSession returns the session for a new lab, with the user's limits.
+	NewSession(o Options) *session.Session
+	// OpenProgress returns the user's positions in the lessons. Any goroutine may call it.
+	OpenProgress() (*walkthrough.Progress, error)
+	// Program returns the program for the user's screens. Its work in the background ends with ctx.
+	Program(ctx context.Context, s *Screens, options ...tea.ProgramOption) *tea.Program
+	// Equip prepares a new screen, and supplies the role's keys.
+	Equip(m *Model)
+	// Words returns the lines of the prompt that only this role has.
+	Words() []PromptWord
+	// Accept sees each key first, and reports whether the screen gets it.
+	Accept(m *Model, k tea.KeyMsg) bool
+	// Updated is called after the screens have handled a message. It can return nil.
+	Updated(s *Screens, msg tea.Msg) tea.Cmd
+	// Worked is called when the user may have solved a task, or have had help with it.
+	Worked(m *Model)
+	// Show adds the mode's part to a frame, and the role's part around it.
+	Show(m *Model, f *frame.Frame)
+	// Reconnect says how the user comes back if their connection breaks: a note for the home screen, and the command for
+	// the help. Both are "" for a user without a connection.
+	Reconnect(m *Model) (note, command string)
+	// Quit is called when the user wants to end the program. It may ask them first. End does not ask.
+	Quit(m *Model)
+	End(m *Model)
+}
+
+// Rights say what a user may do and use. The zero value allows nothing.
+type Rights struct {
+	// Files allows the files of this machine: those that the user names, and the program's saved state.
+	Files bool
+	// InClass is set if a student can see the user's clusters. Presents is set if the class ends when the user quits.
+	InClass, Presents bool
+	// links allows opening links, whose sessions do not count towards the user's limits.
+	links bool
+	// Solutions allows the solutions that a lesson withholds.
+	Solutions bool
+	// GetsNoSolutions withholds the solutions of all lessons, because a withheld task can be a copy of another lesson's.
+	GetsNoSolutions bool
+	// OpenVote is the question whose answer the user may not see yet. It is zero for none.
+	OpenVote Vote
+	// suspend allows suspending the process.
+	suspend bool
+	// motion allows moving pictures. ShortestPicture is the least time for a picture of a lesson that plays.
+	motion          bool
+	ShortestPicture time.Duration
+	// Screens is how many screens can be open. The nodes of each keep files open.
+	Screens int
+}
+
+// Vote names the question on which a class votes. Step counts from 0.
+type Vote struct {
+	Lesson *walkthrough.Lesson
+	Step   int
+}
+
+// localUser has all rights.
+type localUser struct{}
+
+// LocalUser returns the role of the user who has started the process, and is alone.
+func LocalUser() Role { return localUser{} }
+
+func (localUser) Rights() Rights {
+	return Rights{Files: true, links: true, Solutions: true, suspend: true, motion: true, ShortestPicture: player.Frame, Screens: 50}
+}
+
+func (localUser) Display() display.Display { return LocalDisplay() }
+
+func (localUser) NewSession(o Options) *session.Session {
+	if o.Untrusted {
+		return session.Limited(LinkLimits())
+	}
+	s := session.New(o.DataDir)
+	s.Keep(keptSteps)
+	return s
+}
+
+func (localUser) OpenProgress() (*walkthrough.Progress, error) {
+	return walkthrough.OpenProgress(ProgressFile())
+}
+
+func (localUser) Program(_ context.Context, s *Screens, options ...tea.ProgramOption) *tea.Program {
+	return s.LocalProgram(os.Stdin, options...)
+}
+
+func (localUser) Equip(m *Model) {
+	m.clipboard, m.terminal = systemClipboard(), os.Stdout
+	m.checkHistory(m.history.Load(HistoryFile()))
+}
+
+func (localUser) Words() []PromptWord                     { return nil }
+func (localUser) Accept(*Model, tea.KeyMsg) bool          { return true }
+func (localUser) Updated(*Screens, tea.Msg) tea.Cmd       { return nil }
+func (localUser) Show(m *Model, f *frame.Frame)           { m.mode.Show(m, f) }
+func (localUser) Worked(*Model)                           {}
+func (localUser) Reconnect(*Model) (note, command string) { return "", "" }
+func (localUser) Quit(m *Model)                           { leaveOrAsk(m) }
+func (localUser) End(m *Model)                            { m.Async(tea.Quit) }

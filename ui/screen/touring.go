@@ -1,0 +1,160 @@
+package screen
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftviz/cluster"
+	"raftviz/cluster/say"
+	"raftviz/cluster/session"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/caption/subject"
+	"raftviz/ui/screen/keyaction"
+)
+
+// This file leads through a tour of raftexample. The tour runs its commands on a new branch, and then opens the walk at some of
+// the recorded lines.
+
+// lineTour is a tour through the lines of raftexample.
+type lineTour struct {
+	title say.Word
+	// scene has the commands that start the cluster and prepare it. action has those whose lines the stops show.
+	scene, action []string
+	stops         []tourStop
+	// next says what the user can do after the last stop.
+	next func(m *Model) string
+}
+
+// tourStop is the first run of a line, from the step of the stop before it on.
+type tourStop struct {
+	node view.NodeID
+	// function is as in cluster.Line. call is a part of the line.
+	function, call string
+	says           say.Word
+}
+
+// tourRun is a tour whose commands have run. The zero value is no tour.
+type tourRun struct {
+	*lineTour
+	lab *cluster.Lab
+	// lines has the line of each stop. at is the index of the last one that was shown, and end the tour's last step.
+	lines   []*cluster.Line
+	at, end int
+}
+
+// close ends the tour. Its cluster stays.
+func (r *tourRun) close() { *r = tourRun{} }
+
+const toursTitle say.Word = "tours of raftexample"
+
+func tourItems(m *Model) (items []Item) {
+	for i := range lineTours {
+		t := &lineTours[i]
+		items = append(items, Item{Key: strconv.Itoa(i + 1), Does: m.Say(t.title), Name: m.F("%d stops", len(t.stops)), Act: queued(t.start)})
+	}
+	return items
+}
+
+// openTours opens the menu with which raftexample begins.
+func openTours(m *Model) {
+	m.OpenMenu(Menu{Title: m.Say(toursTitle), Items: func(m *Model) []Item {
+		return append(tourItems(m), Item{Key: "0", Does: m.T("no tour: step it yourself"), Act: func(*Model) {}})
+	}})
+}
+
+// start runs the commands of the tour, and shows its first stop. The user's earlier cluster stays on its branch.
+func (t *lineTour) start(m *Model) {
+	if m.home != nil {
+		closeHome(m)
+	}
+	if m.Refuse(whyNoLines(m)) {
+		return
+	}
+	m.Pause()
+	hadWork := m.hasWork()
+	m.runLines(t.scene, !hadWork, func(Outcome) {
+		first := 0
+		if len(t.scene) > 1 {
+			first = m.at + 1
+		}
+		m.runLines(t.action, !hadWork, func(Outcome) { t.showFirstStop(m, first) }, session.WithoutOutput)
+	}, session.WithoutOutput)
+}
+
+// showFirstStop finds the lines of the stops, from a step on.
+func (t *lineTour) showFirstStop(m *Model, step int) {
+	run := tourRun{lineTour: t, lab: m.trace.lab, end: m.trace.newest()}
+	for _, stop := range t.stops {
+		log := m.logOf(stop.node)
+		later := log.Lines[log.First(step):]
+		i := slices.IndexFunc(later, func(l *cluster.Line) bool { return stop.isAt(l, run.lab) })
+		if i < 0 {
+			m.ShowError(m.F("the tour cannot go on: %v has not run %s in %s", stop.node, stop.call, stop.function))
+			return
+		}
+		run.lines, step = append(run.lines, later[i]), later[i].Step
+	}
+	m.tour = run
+	m.tour.showStop(m)
+}
+
+func (s tourStop) isAt(l *cluster.Line, lab *cluster.Lab) bool {
+	if l.Function != s.function || l.IsEntry {
+		return false
+	}
+	return strings.Contains(strings.Split(*lab.Program().Files[l.File], "\n")[l.Line-1], s.call)
+}
+
+func (r *tourRun) showStop(m *Model) { m.openWalk(r.stops[r.at].node, r.lines[r.at], "") }
+
+// isTouring reports whether the screen shows a walk in the steps of a tour. The user can have left its stop with the walk's keys.
+func (m *Model) isTouring() bool {
+	return m.tour.lineTour != nil && m.tour.lab == m.trace.lab && m.tour.end == m.trace.newest() && m.shownWalk() != nil
+}
+
+// caption returns the sentence of the shown stop, "" at another line.
+func (r *tourRun) caption(m *Model) string {
+	if !m.isTouring() || m.walk.line != r.lines[r.at] {
+		return ""
+	}
+	return m.F("Stop %d of %d: %s", r.at+1, len(r.stops), r.stops[r.at].says)
+}
+
+// move goes to the next stop, or to the previous one if by is -1. After the last one, the user has the tour's cluster.
+func (r *tourRun) move(m *Model, by int) {
+	if !m.isTouring() { // a key has waited for the one that ended the tour
+		return
+	}
+	if r.at = max(r.at+by, 0); r.at < len(r.stops) {
+		r.showStop(m)
+		return
+	}
+	next := r.next
+	r.close()
+	m.returnToNewest(func(m *Model) {
+		m.ClearStatus()
+		m.explain(subject.Sentences(m.T("The tour has ended."), next(m), m.F(":%s has five tours.", examplesWord)))
+	})
+}
+
+// supplyTourKeys lets the keys for a step and for going back move between the stops during a tour.
+func supplyTourKeys(m *Model) {
+	for id, by := range map[keyaction.ID]int{keyaction.Step: 1, keyaction.Back: -1} {
+		usual := *m.row(id)
+		do := func(m *Model) {
+			if m.isTouring() {
+				m.inTurn(func(m *Model) { m.tour.move(m, by) })
+			} else {
+				usual.do(m)
+			}
+		}
+		m.Supply(id, do, func(m *Model) string { return Unless(m.isTouring(), usual.whyNot(m)) })
+	}
+}
+
+// tourHints returns the keys of the bottom line during a tour.
+func (m *Model) tourHints() []frame.Hint {
+	return append([]frame.Hint{m.hintFor(keyaction.Step, m.T("next stop")), m.hintFor(keyaction.Back, m.T("previous stop"))}, m.walkHints()...)
+}

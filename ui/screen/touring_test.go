@@ -1,0 +1,128 @@
+//go:build unix
+
+package screen
+
+import (
+	"context"
+	"fmt"
+	"net"
+	"net/netip"
+	"os"
+	"strings"
+	"testing"
+	"time"
+
+	"raftviz/cluster/labtest"
+	"raftviz/cluster/session"
+	"raftviz/internal/debug"
+)
+
+// tourValues has, for each tour and by the number of a stop, values of the process that confirm the stop's sentence.
+var tourValues = []map[int][]string{
+	{4: {"oldwal false"}, 6: {"rd.Entries len 3"}, 7: {"ConfChangeAddNode"}},
+	{2: {"kvStore {}"}, 5: {"rd.Entries len 1", "put x=1"}, 6: {"rd.Messages len 2", "MsgApp"}, 7: {"n2 ·", "rd.Entries len 1", "put x=1"}, 9: {`Key "/x"`}},
+	{1: {"NodeID:4"}, 3: {"n4 ·", "oldwal false"}, 4: {"NodeID:4"}, 7: {"n4 ·", "NodeID:1"}},
+	{1: {`Key "/d"`}, 2: {"appliedIndex 8", "snapshotIndex 4", "snapCount 3"}, 7: {"compactIndex 1 → 7", "snapshot=3 catchup=1"}},
+	{3: {"put e=5"}, 4: {"oldwal true"}, 5: {`\"/d\":\"4\"}`}, 6: {"put e=5"}, 7: {`Key "/e"`}},
+}
+
+func TestEachTourOfRaftexampleShowsItsStops(t *testing.T) {
+	labtest.OnlyLong(t)
+	t.Setenv("XDG_STATE_HOME", t.TempDir())
+	built, err := debug.BuildExample(t.Context(), debug.Options{Patience: time.Minute, Lines: true})
+	succeed(t, err)
+	example := builtNode(func() *session.Session { return session.OfProgram(built) })
+	for i, tour := range lineTours {
+		t.Run(string(tour.title), func(t *testing.T) {
+			if n := len(tour.stops); n < 5 || n > 10 {
+				t.Errorf("it has %d stops", n)
+			}
+			s := example.open(t)
+			s.Enter("examples")
+			s.Press(fmt.Sprint(i+1), "left", " ", "backspace")
+			for j, stop := range tour.stops {
+				s.Resize(160, 60)
+				s.showsCode(tourValues[i][j+1]...)
+				s.Resize(80, 24)
+				s.showsCode(fmt.Sprintf("Stop %d of %d: %s", j+1, len(tour.stops), stop.says), stop.call, "space next stop")
+				s.Press("J", " ")
+			}
+			s.Shows("The tour has ended")
+			if s.Press(" "); s.M.Past() || s.M.Status().Error {
+				t.Errorf("the user cannot go on:\n%s", s.M.View())
+			}
+		})
+	}
+	t.Run("settings", func(t *testing.T) { setsTheThresholds(example.open(t)) })
+}
+
+func setsTheThresholds(s *screen) {
+	s.Do("cluster snapshot=3", "settle", "campaign 1", "settle", "put a 1", "put b 1", "put c 1", "settle", "expect node(1).first == 2")
+	s.Do("put d 1", "settle", "expect node(1).first == 4")
+	s.Shows("snapshot=3 catchup=5")
+	s.Do("put e 1", "undo", "crash 2", "restart 2", "until caughtUp")
+	s.Press("Z")
+	s.Shows("needs 6 entries")
+	s.Do("cluster", "settle", "campaign 1", "settle", "fill 30", "settle", "expect node(1).first == 1")
+	s.Lacks("snapshot=")
+	for _, line := range []string{"cluster snapshot=20", "cluster seed=2 catchup=5", "CLUSTER SNAPSHOT=20", "cluster snapshot＝20"} {
+		s.Enter(line)
+		s.Shows("snapshot=20 catchup=5")
+	}
+	s.Do("settle", "campaign 1", "settle", "fill 30", "settle", "put a 1", "undo", "expect node(1).first > 1")
+	if saved, err := s.M.Saved(); err != nil || !strings.Contains(saved, "cluster snapshot=20\n") {
+		s.T.Errorf("the saved session lacks the setting: %v\n%s", err, saved)
+	}
+}
+
+func TestRaftexampleFromTheHomeScreenRecordsCurlAndEndsWithItsScreen(t *testing.T) {
+	labtest.OnlyLong(t)
+	var built func() *session.Session
+	u := startCurlUser(t, Options{Home: true, Raftexample: &Raftexample{
+		NeedsDownload: func(context.Context) bool { return false },
+		Build: func(ctx context.Context) (*session.Session, error) {
+			p, err := debug.BuildExample(ctx, debug.Options{Patience: time.Minute, Lines: true})
+			built = func() *session.Session { return session.OfProgram(p) }
+			return built(), err
+		},
+	}})
+	u.Press("end", "enter")
+	u.Shows("tours of raftexample")
+	u.Press("4", "esc")
+	put := u.curlLine()
+	u.run(put, "204")
+	u.Do("settle")
+	get, _, _ := strings.Cut(put, " -XPUT")
+	u.run(get, "200")
+	u.run(strings.Replace(get, "my-key", "d", 1), "200")
+
+	const saved = "curl.raft"
+	t.Chdir(t.TempDir())
+	u.Do("save " + saved)
+	u.Lacks("directly")
+	replay := built()
+	defer replay.Close()
+	text, err := os.ReadFile(saved)
+	succeed(t, err)
+	for line := range strings.Lines(string(text) + "get my-key\n" + `expect answer.body == "hello" && node(1).first == 8`) {
+		_, err := replay.Do(line)
+		succeed(t, err)
+	}
+
+	peer := netip.MustParseAddrPort(strings.TrimPrefix(u.M.trace.lab.Processes().URL(1), "http://"))
+	own := netip.AddrPortFrom(peer.Addr(), peer.Port()+1).String()
+	u.run("curl -L http://"+own+"/direct -XPUT -d 1", "204")
+	u.Enter("tick 1")
+	u.Shows("process of n1 directly")
+	u.Do("save! " + saved)
+	u.Shows("steps of", "directly")
+
+	u.Press("esc", "q")
+	u.Shows("Explore a cluster")
+	for _, address := range []string{own, parseCurl(t, put).Host} {
+		if c, err := net.Dial("tcp", address); err == nil {
+			_ = c.Close()
+			t.Errorf("%s is still open", address)
+		}
+	}
+}

@@ -1,0 +1,100 @@
+package screen
+
+import (
+	"slices"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/cluster/command"
+	"raftviz/ui/frame"
+	"raftviz/ui/screen/keyaction"
+	"raftviz/walkthrough"
+)
+
+// This file has the screen of a student while their class votes. It takes a vote through any box, and it refuses each key and
+// line that is not known to give no hint. So a new key or command is refused too.
+
+// IsIn reports whether the vote is on a question of this lesson, in any language.
+func (v Vote) IsIn(l *walkthrough.Lesson) bool { return v.Lesson != nil && v.Lesson.Key() == l.Key() }
+
+// AwaitsVote reports whether the screen shows the question on which the user's class votes now.
+func (m *Model) AwaitsVote() bool {
+	w := m.mode.Lesson()
+	if w == nil || w.OpenQuestion() == nil {
+		return false
+	}
+	vote := m.role.Rights().OpenVote
+	return vote.IsIn(w.Lesson) && vote.Step == w.Step
+}
+
+// whyVoting returns why the screen gives no details now, "" if it does.
+func whyVoting(m *Model) string {
+	if m.AwaitsVote() {
+		return m.T("the class is voting; try it after the answer")
+	}
+	return ""
+}
+
+// hintlessActions only choose what the views draw, or leave the screen. The views hide their own conclusions.
+var hintlessActions = func() []keyaction.ID {
+	actions := []keyaction.ID{
+		keyaction.NextView, keyaction.PreviousView, keyaction.Zoom, keyaction.NextPane, keyaction.PreviousPane,
+		keyaction.NextNode, keyaction.PreviousNode, keyaction.Down, keyaction.Up, keyaction.PageDown, keyaction.PageUp,
+		keyaction.Back, keyaction.Forward, keyaction.Back10, keyaction.Forward10, keyaction.FirstStep,
+		keyaction.Command, keyaction.HomeScreen, keyaction.Help, keyaction.Leave, keyaction.Quit, keyaction.Redraw,
+	}
+	for p := range frame.Pages {
+		actions = append(actions, keyaction.View(p))
+	}
+	return actions
+}()
+
+// whyHinting returns why a key does nothing during a vote, "" if it works.
+func (b *binding) whyHinting(m *Model) string {
+	if b.place == onLesson || !m.AwaitsVote() {
+		return ""
+	}
+	return Unless(slices.Contains(hintlessActions, b.id), whyVoting(m))
+}
+
+// whyHinting returns why a line of the prompt does not run during a vote, "" if it runs.
+func (s shell) whyHinting(line string) string {
+	m := s.m
+	hintless := shell{m: m, words: slices.Concat([]PromptWord{homeScreenWord(), quitWord()}, learnWords(), lookWords(), m.role.Words(), m.mode.Words())}
+	isHelp := command.SpecOf(line) == command.Find("help")
+	return Unless(isHelp || hintless.wordOf(line) != nil, whyVoting(m))
+}
+
+// isVote reports whether a key is a vote that the open box must not take.
+func (m *Model) isVote(k tea.KeyMsg) bool {
+	if !m.AwaitsVote() || !m.mode.Traits().ReadOnly || m.isTyping() {
+		return false
+	}
+	action := m.actionIn(onLesson, k)
+	for option := range m.mode.Lesson().Question().Options {
+		if action == keyaction.Answer(option+1) {
+			return true
+		}
+	}
+	return false
+}
+
+// isTyping reports whether the open box has text of the user, which their next key continues.
+func (m *Model) isTyping() bool {
+	switch box := m.overlay.(type) {
+	case *promptLine:
+		return box.Input.Value() != ""
+	case *pager:
+		return box.Searching()
+	case *form:
+		return true
+	}
+	return false
+}
+
+// CloseBoxes closes the dialog, the menu and the home screen, unless the user is typing in one.
+func (m *Model) CloseBoxes() {
+	if !m.isTyping() {
+		m.overlay, m.home = nil, nil
+	}
+}

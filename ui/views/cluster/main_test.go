@@ -1,9 +1,0 @@
-package cluster
-
-import (
-	"testing"
-
-	"raftviz/cluster/labtest"
-)
-
-func TestMain(m *testing.M) { labtest.MainInMemory(m) }
