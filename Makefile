@@ -25,11 +25,6 @@ OF_SCREEN = $(if $(filter-out %.md,$(filter ui/%,$(CHANGED))),raftviz/ui/screen 
 quick: fmt complexity vet
 	GOGC=400 go test -vet=off $(sort $(OF_LAB) $(OF_SCREEN) $(CHANGED_PACKAGES))
 
-# Prints the lines of each feature. cluster/features_test.go has the table.
-.PHONY: size
-size:
-	@cd cluster && go test -run TestMapsGiveEachFileAFeature -size
-
 fmt:
 	@files="$$(gofmt -l */)"; test -z "$$files" || { echo "not gofmt'ed: $$files"; exit 1; }
 
@@ -213,7 +208,6 @@ untranslated:
 
 # Writes the golden files and the generated pages again. Read the diff afterwards.
 update:
-	go test ./cluster -run TestMaps -update
 	go test ./cluster/command ./cluster/record ./cluster/transcript ./ui/config ./ui/internal/code/raftexample ./ui/internal/code/differences -run 'TestDocs|TestOutputMatchesItsGoldenFile' -update
 	go test ./cluster/explain/why ./cluster/explain/trace ./cluster/command/show $(addprefix ./cluster/explain/,readycause whycause forecast stack) ./ui/internal/caption/subject -rewrite
 	go test $$(grep -rlE --include='*_test.go' 'exp/golden|frametest' ui | xargs -n 1 dirname | sort -u | sed 's|^|./|') -update

@@ -28,7 +28,7 @@ func showLines(l *cluster.Lab, at int, id view.NodeID) (say.Sayer, error) {
 	for first > l.Oldest() && l.Step(first-1).Command == command {
 		first--
 	}
-	var lines []*cluster.Line
+	var lines []*linelog.Line
 	for step := first; step <= at; step++ {
 		lines = append(lines, log.In(step)...)
 	}
@@ -73,7 +73,7 @@ func printVariable(l *cluster.Lab, at int, wanted *stoppoint.Variable) (say.Saye
 }
 
 // findVariable looks after a step, and else at the last line of that step that has the variable. where names that line.
-func findVariable(log *cluster.LineLog, step int, name string) (found []cluster.Variable, where any) {
+func findVariable(log *linelog.Log, step int, name string) (found []linelog.Variable, where any) {
 	if found := linelog.Named(name, log.Variables(step)); len(found) > 0 {
 		return found, ""
 	}

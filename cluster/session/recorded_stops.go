@@ -16,7 +16,7 @@ import (
 // This file has the breakpoints at the lines that a program records, and the watches of its variables. A step cannot end at
 // such a line, so they stop after the step that has run it.
 
-func siteOf(s *cluster.Site) stoppoint.Site {
+func siteOf(s *linelog.Site) stoppoint.Site {
 	site := stoppoint.Site{File: filepath.Base(s.File), Line: s.Line}
 	if s.IsEntry {
 		site.Function = s.Function
@@ -36,7 +36,7 @@ func factsOfProgram(p *debuggee.Program) stoppoint.Cluster {
 func hitsAtLines(lab *cluster.Lab, s *view.Step, p *stoppoint.Point) (hits []stoppoint.Hit) {
 	for _, n := range s.Nodes {
 		lines := linesIn(lab, n.ID, s.Step)
-		i := slices.IndexFunc(lines, func(l *cluster.Line) bool { return p.IsAtSite(n.ID, siteOf(l.Site)) })
+		i := slices.IndexFunc(lines, func(l *linelog.Line) bool { return p.IsAtSite(n.ID, siteOf(l.Site)) })
 		switch {
 		case i < 0:
 		case lines[i].IsEntry:
@@ -59,7 +59,7 @@ func (ps *breakpoints) hitAtLines(lab *cluster.Lab, step int) error {
 	return st.breakAt(lab, s)
 }
 
-func linesIn(lab *cluster.Lab, id view.NodeID, step int) []*cluster.Line {
+func linesIn(lab *cluster.Lab, id view.NodeID, step int) []*linelog.Line {
 	if log := lab.Lines(id); log != nil {
 		return log.In(step)
 	}
@@ -85,7 +85,7 @@ func (t onVariable) read(lab *cluster.Lab, s *view.Step) (r reading) {
 }
 
 // sayChange describes the first change in a step, nil for none. Its line is unknown if that was not recorded.
-func (t onVariable) sayChange(id view.NodeID, log *cluster.LineLog, step int) *say.Text {
+func (t onVariable) sayChange(id view.NodeID, log *linelog.Log, step int) *say.Text {
 	for _, l := range log.In(step) {
 		if v := linelog.ChangeBy(l, t.Name); v != nil {
 			return say.New("%v changes %s %s at %s", id, v.Name, say.Cut(linetext.Change(*v), 2*maxShown), linetext.Place(l))
@@ -114,7 +114,7 @@ func (s *Session) watchVariable(v *stoppoint.Variable) (say.Sayer, error) {
 
 // StopsAt reports whether b stops at a line that a node of a program has run: it names the line or its function, or it watches a
 // variable that the line changes. It is false for a statement of the Ready case, because b stops in the step before that.
-func (b Breakpoint) StopsAt(id view.NodeID, l *cluster.Line) bool {
+func (b Breakpoint) StopsAt(id view.NodeID, l *linelog.Line) bool {
 	if b.variable != nil {
 		return onVariable{b.variable}.watches(id) && linelog.ChangeBy(l, b.variable.Name) != nil
 	}

@@ -6,17 +6,17 @@ import (
 	"strings"
 	"testing"
 
-	"raftviz/cluster"
+	"raftviz/cluster/explain/stack"
 	"raftviz/cluster/say"
 )
 
-func stackOf(t *testing.T, s *Session, line string) *cluster.Stack {
+func stackOf(t *testing.T, s *Session, line string) *stack.Tree {
 	t.Helper()
 	output, err := s.Do(line)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return output.(*cluster.Stack)
+	return output.(*stack.Tree)
 }
 
 // afterElection returns s with a cluster whose leader is n1.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftviz/cluster"
+	"raftviz/cluster/explain/exact"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 )
@@ -47,8 +47,8 @@ func reportBytes(rd any) {
 `
 
 // listBytes is that function for the rows of an exact Ready.
-func listBytes(rd *cluster.ExactReady) (text string) {
-	for _, row := range rd.Rows(cluster.ExactWhole, "") {
+func listBytes(rd *exact.Ready) (text string) {
+	for _, row := range rd.Rows(exact.FoldNothing, "") {
 		for _, f := range row.Fields {
 			switch isDecoded := row.Entry != nil && f.Name == "Context"; {
 			case f.Value == "?":

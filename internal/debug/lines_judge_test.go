@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftviz/cluster"
+	"raftviz/cluster/debuggee/linelog"
 	"raftviz/cluster/labtest"
 )
 
@@ -88,12 +88,12 @@ func generated(functions int) string {
 }
 
 // asTold writes a recorded line in the form of a line that the program has told.
-func asTold(l *cluster.Line, told string) string {
+func asTold(l *linelog.Line, told string) string {
 	text, variables := fmt.Sprint(filepath.Base(l.File), ":", l.Line), l.Variables()
 	for _, match := range toldName.FindAllStringSubmatch(told, -1) {
-		i := slices.IndexFunc(variables, func(v cluster.Variable) bool { return v.Name == match[1] })
+		i := slices.IndexFunc(variables, func(v linelog.Variable) bool { return v.Name == match[1] })
 		if i < 0 && match[1] == "box.n" { // a line that uses the field has it under the receiver's name
-			i = slices.IndexFunc(variables, func(v cluster.Variable) bool { return v.Name == "s.n" })
+			i = slices.IndexFunc(variables, func(v linelog.Variable) bool { return v.Name == "s.n" })
 		}
 		if i >= 0 && !variables[i].IsOld {
 			text += " " + match[1] + "=" + variables[i].Value
@@ -115,7 +115,7 @@ func TestLinesAndValuesAreThoseThatTheProgramTells(t *testing.T) {
 	write(t, dir+"/generated.go", generated(100))
 	r := start(t, buildWithLines(t, dir, "--told", toldPath))
 	r.do("cluster nodes=1")
-	lines := slices.DeleteFunc(slices.Clone(r.Lab().Lines(1).Lines), func(l *cluster.Line) bool {
+	lines := slices.DeleteFunc(slices.Clone(r.Lab().Lines(1).Lines), func(l *linelog.Line) bool {
 		return l.IsEntry || !tells.MatchString(" "+r.sourceOf(l.Site))
 	})
 	told := strings.Split(strings.TrimSpace(read(toldPath)), "\n")

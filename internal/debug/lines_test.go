@@ -14,8 +14,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftviz/cluster"
 	"raftviz/cluster/debuggee"
+	"raftviz/cluster/debuggee/linelog"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/record"
 	"raftviz/cluster/session"
@@ -40,15 +40,15 @@ func withCases(t *testing.T) *debuggee.Program {
 	return buildWithLines(t, dir, "--snapshot", "4")
 }
 
-func (r run) sourceOf(s *cluster.Site) string {
+func (r run) sourceOf(s *linelog.Site) string {
 	return strings.Split(*r.Lab().Program().Files[s.File], "\n")[s.Line-1]
 }
 
 func (r run) placeOf(text string) string { return filepath.Base(placeOf(r.Lab().Program(), text)) }
 
 // ran returns the recorded runs of n1's lines that have a text.
-func (r run) ran(text string) []*cluster.Line {
-	return slices.DeleteFunc(slices.Clone(r.Lab().Lines(1).Lines), func(l *cluster.Line) bool { return !strings.Contains(r.sourceOf(l.Site), text) })
+func (r run) ran(text string) []*linelog.Line {
+	return slices.DeleteFunc(slices.Clone(r.Lab().Lines(1).Lines), func(l *linelog.Line) bool { return !strings.Contains(r.sourceOf(l.Site), text) })
 }
 
 // prints checks the output of commands, in one line.
@@ -70,9 +70,9 @@ func (r run) stops(line, want string) {
 	}
 }
 
-func (r run) mapNamed(name string) *cluster.Map {
+func (r run) mapNamed(name string) *linelog.Map {
 	all := r.Lab().Lines(1).After(r.At()).Maps
-	return all[slices.IndexFunc(all, func(m *cluster.Map) bool { return m.Name == name })]
+	return all[slices.IndexFunc(all, func(m *linelog.Map) bool { return m.Name == name })]
 }
 
 // These tests share one build.
@@ -201,7 +201,7 @@ func stopsAtLines(r run) {
 	r.do(elected + "breakpoint applyCommand on 2; put x 1 nowait")
 	r.stops("continue", "n2 reaches applyCommand at main.go:")
 	lines, b := r.Lab().Lines(2).In(r.At()), r.Breakpoints()[0]
-	if i := slices.IndexFunc(lines, func(l *cluster.Line) bool { return b.StopsAt(2, l) }); !lines[i].IsEntry || b.StopsAt(1, lines[i]) {
+	if i := slices.IndexFunc(lines, func(l *linelog.Line) bool { return b.StopsAt(2, l) }); !lines[i].IsEntry || b.StopsAt(1, lines[i]) {
 		r.t.Errorf("it stops at %+v, or on another node", lines[i].Site)
 	}
 	r.prints("print outcome on 2", "n2 outcome {", "before line main.go:")
@@ -219,7 +219,7 @@ func stopsAtLines(r run) {
 func watchesVariables(r run) {
 	r.prints(elected+"watch appliedIndex on 1; put x 1 nowait", "appliedIndex on 1 = n1 4")
 	r.stops("continue", "n1 changes appliedIndex 4→5 at "+r.placeOf("appliedIndex = entry.Index"))
-	stops := slices.DeleteFunc(slices.Clone(r.Lab().Lines(1).In(r.At())), func(l *cluster.Line) bool { return !r.Breakpoints()[0].StopsAt(1, l) })
+	stops := slices.DeleteFunc(slices.Clone(r.Lab().Lines(1).In(r.At())), func(l *linelog.Line) bool { return !r.Breakpoints()[0].StopsAt(1, l) })
 	if len(stops) != 1 {
 		r.t.Errorf("it stops at %d lines", len(stops))
 	}

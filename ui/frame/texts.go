@@ -5,7 +5,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster"
+	"raftviz/cluster/explain/notation"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 )
@@ -29,7 +29,7 @@ const maxTexts = 4096
 // EventText returns the text of event number i of a step, in the notation of the screen.
 func (f *Frame) EventText(s *view.Step, i int) string {
 	return f.Texts.get(textKey{step: s, n: i}, func() string {
-		return cluster.Notation{Say: f.Say, Data: f.EntryText, Width: grid.Width, Clip: grid.Clip}.Event(&s.Events[i])
+		return notation.Writer{Say: f.Say, Data: f.EntryText, Width: grid.Width, Clip: grid.Clip}.Event(&s.Events[i])
 	})
 }
 

@@ -3,9 +3,9 @@ package screen
 import (
 	"slices"
 
-	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/condition"
+	"raftviz/cluster/explain/exact"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/inspect"
@@ -159,7 +159,7 @@ func (m *Model) inspectReady() bool {
 }
 
 // exactToCopy returns the Ready that the key "copy" means, nil for another item.
-func (m *Model) exactToCopy() *cluster.ExactReady {
+func (m *Model) exactToCopy() *exact.Ready {
 	f := m.drawn()
 	switch item, isReady := m.readyItem(f); {
 	case m.isInExact(), isReady && item.Kind == frame.ReadyField:

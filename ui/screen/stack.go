@@ -2,6 +2,7 @@ package screen
 
 import (
 	"raftviz/cluster"
+	"raftviz/cluster/explain/stack"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/views/ready"
 	"raftviz/ui/screen/keyaction"
@@ -9,7 +10,7 @@ import (
 
 // askedStack is the output of the last command "stack", and where the user has asked for it.
 type askedStack struct {
-	tree *cluster.Stack
+	tree *stack.Tree
 	lab  *cluster.Lab
 	at   int
 	// zooms is set if the code pane fills the view while it has the stack and the focus.
@@ -19,7 +20,7 @@ type askedStack struct {
 func (s *askedStack) close() { *s = askedStack{} }
 
 // shownStack returns the stack for the code pane, nil if the user has not asked for one at the shown step.
-func (v *viewer) shownStack() *cluster.Stack {
+func (v *viewer) shownStack() *stack.Tree {
 	if v.stack.lab != v.trace.lab || v.stack.at != v.at {
 		return nil
 	}
@@ -31,7 +32,7 @@ const minStackWidth, minStackHeight = 120, 36
 
 // takeStack gives the code pane the output of a command if that is a stack. It reports whether the pane shows it now.
 func (m *Model) takeStack(out Outcome) bool {
-	tree, ok := out.Output.(*cluster.Stack)
+	tree, ok := out.Output.(*stack.Tree)
 	if !ok {
 		return false
 	}

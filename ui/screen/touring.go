@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"raftviz/cluster"
+	"raftviz/cluster/debuggee/linelog"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
@@ -30,7 +31,7 @@ type lineTour struct {
 // tourStop is the first run of a line, from the step of the stop before it on.
 type tourStop struct {
 	node view.NodeID
-	// function is as in cluster.Line. call is a part of the line.
+	// function is as in linelog.Line. call is a part of the line.
 	function, call string
 	says           say.Word
 }
@@ -40,7 +41,7 @@ type tourRun struct {
 	*lineTour
 	lab *cluster.Lab
 	// lines has the line of each stop. at is the index of the last one that was shown, and end the tour's last step.
-	lines   []*cluster.Line
+	lines   []*linelog.Line
 	at, end int
 }
 
@@ -89,7 +90,7 @@ func (t *lineTour) showFirstStop(m *Model, step int) {
 	for _, stop := range t.stops {
 		log := m.logOf(stop.node)
 		later := log.Lines[log.First(step):]
-		i := slices.IndexFunc(later, func(l *cluster.Line) bool { return stop.isAt(l, run.lab) })
+		i := slices.IndexFunc(later, func(l *linelog.Line) bool { return stop.isAt(l, run.lab) })
 		if i < 0 {
 			m.ShowError(m.F("the tour cannot go on: %v has not run %s in %s", stop.node, stop.call, stop.function))
 			return
@@ -100,7 +101,7 @@ func (t *lineTour) showFirstStop(m *Model, step int) {
 	m.tour.showStop(m)
 }
 
-func (s tourStop) isAt(l *cluster.Line, lab *cluster.Lab) bool {
+func (s tourStop) isAt(l *linelog.Line, lab *cluster.Lab) bool {
 	if l.Function != s.function || l.IsEntry {
 		return false
 	}

@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/debuggee/linelog"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -23,7 +24,7 @@ import (
 type lineWalk struct {
 	lab  *cluster.Lab
 	node view.NodeID
-	line *cluster.Line
+	line *linelog.Line
 	// isOpen is set if view 2 shows the place instead of the loop.
 	isOpen bool
 	// returns is set if the walk has begun at the newest step. It then only looks at earlier steps, and starts no branch there.
@@ -119,7 +120,7 @@ func (m *Model) updateWalk() {
 
 // openWalk shows the step of a node's line, and the walk at that line. The caption begins with lead, which can be "". No command may
 // be running.
-func (m *Model) openWalk(id view.NodeID, line *cluster.Line, lead string) {
+func (m *Model) openWalk(id view.NodeID, line *linelog.Line, lead string) {
 	m.Pause()
 	returns, wasShown := !m.Past() || m.walk.returns, m.walk.caption != ""
 	show := func() {
@@ -238,7 +239,7 @@ func beginWalk(m *Model) {
 // walkAfterStep opens the walk at the first line that the selected node runs after the shown step.
 func (m *Model) walkAfterStep(lead string) {
 	id, after := m.selected, m.at
-	m.runToLine(id, lead, func() *cluster.Line {
+	m.runToLine(id, lead, func() *linelog.Line {
 		log := m.logOf(id)
 		return log.LineAt(log.First(after + 1))
 	})
@@ -253,9 +254,9 @@ func walkOn(move linewalk.Move) Action {
 			return
 		}
 		id, line := from.Node, from.Line()
-		find := func() (*cluster.Line, *cluster.Goroutine) {
+		find := func() (*linelog.Line, *linelog.Goroutine) {
 			log := m.logOf(id)
-			return log.Find(line, move, m.trace.newest(), func(l *cluster.Line) bool { return m.breakpointAt(id, l) != nil })
+			return log.Find(line, move, m.trace.newest(), func(l *linelog.Line) bool { return m.breakpointAt(id, l) != nil })
 		}
 		stack := from.Stack()
 		if move == linewalk.Out {
@@ -266,7 +267,7 @@ func walkOn(move linewalk.Move) Action {
 				walkpane.PlaceOf(waits.Stack[len(waits.Stack)-1]), m.KeyOf(keyaction.NextLine)))
 			return
 		}
-		m.runToLine(id, "", func() *cluster.Line { next, _ := find(); return next })
+		m.runToLine(id, "", func() *linelog.Line { next, _ := find(); return next })
 	}
 }
 
@@ -274,7 +275,7 @@ func walkOn(move linewalk.Move) Action {
 const maxWalkSteps = 2000
 
 // runToLine makes steps until find returns a line of a node, and opens the walk there. One undo takes back all of them.
-func (m *Model) runToLine(id view.NodeID, lead string, find func() *cluster.Line) {
+func (m *Model) runToLine(id view.NodeID, lead string, find func() *linelog.Line) {
 	start := m.trace.newest()
 	var proceed func(options ...session.Option)
 	proceed = func(options ...session.Option) {
@@ -318,7 +319,7 @@ func walkBack(m *Model) {
 }
 
 // otherEnd returns the line at the other end of the channel that the caption names, nil for none.
-func (m *Model) otherEnd() *cluster.Line {
+func (m *Model) otherEnd() *linelog.Line {
 	p := m.shownWalk()
 	if p == nil {
 		return nil
@@ -342,7 +343,7 @@ func followSend(m *Model) {
 	}
 	log := m.trace.lab.Lines(p.Node)
 	rest := p.Lines[p.Index:p.First(m.at+1)]
-	switch i := slices.IndexFunc(rest, func(l *cluster.Line) bool { return log.Send(l) != nil }); {
+	switch i := slices.IndexFunc(rest, func(l *linelog.Line) bool { return log.Send(l) != nil }); {
 	case m.otherEnd() != nil:
 		m.openWalk(p.Node, m.otherEnd(), "")
 	case i > 0:

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strconv"
 
-	"raftviz/cluster"
+	"raftviz/cluster/debuggee/linelog"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/pane/linewalk"
 	"raftviz/ui/internal/views/walkpane"
@@ -72,7 +72,7 @@ func openFunctions(m *Model, from *linewalk.Place) {
 			items = append(items, Item{Does: filepath.Base(file), IsHeading: true})
 		}
 		it := Item{Does: head.Function, Line: "breakpoint func " + head.Function, About: m.F("%v has not called it so far", from.Node)}
-		if line := from.Nearest(func(l *cluster.Line) bool { return l.IsEntry && l.Source == head.Source }); line != nil {
+		if line := from.Nearest(func(l *linelog.Line) bool { return l.IsEntry && l.Source == head.Source }); line != nil {
 			it = Item{Does: head.Function, Name: m.F("step %d", line.Step), Act: queued(func(m *Model) { m.openWalk(from.Node, line, "") })}
 		}
 		items = append(items, it)
@@ -125,7 +125,7 @@ func (m *Model) describeRecorded(item frame.Item) (title, text string) {
 
 // walkToLine goes to the next recorded run of a line, or else to its last one.
 func (m *Model) walkToLine(item frame.Item) {
-	isRun := func(l *cluster.Line) bool { return l.Line == int(item.Number) && filepath.Base(l.File) == item.Name }
+	isRun := func(l *linelog.Line) bool { return l.Line == int(item.Number) && filepath.Base(l.File) == item.Name }
 	if p := m.placeOrLastLine(); p != nil && p.Nearest(isRun) != nil {
 		m.openWalk(p.Node, p.Nearest(isRun), "")
 		return
@@ -136,7 +136,7 @@ func (m *Model) walkToLine(item frame.Item) {
 // walkToGoroutine goes to the last line that a goroutine has run.
 func (m *Model) walkToGoroutine(number int) {
 	log := m.logOf(m.selected)
-	line := linewalk.Last(log.Lines[:log.First(m.at+1)], func(l *cluster.Line) bool { return l.Goroutine == number })
+	line := linewalk.Last(log.Lines[:log.First(m.at+1)], func(l *linelog.Line) bool { return l.Goroutine == number })
 	if line == nil {
 		m.ShowError(m.T("no line of this goroutine is kept"))
 		return

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/debuggee/linelog"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -20,11 +20,11 @@ import (
 // lineStop is a line at which a breakpoint or a watch stops.
 type lineStop struct {
 	node view.NodeID
-	line *cluster.Line
+	line *linelog.Line
 }
 
 // breakpointAt returns the first breakpoint or watch that stops at a line, nil for none.
-func (s *shown) breakpointAt(id view.NodeID, line *cluster.Line) *session.Breakpoint {
+func (s *shown) breakpointAt(id view.NodeID, line *linelog.Line) *session.Breakpoint {
 	for i, b := range s.state.Breakpoints {
 		if b.StopsAt(id, line) {
 			return &s.state.Breakpoints[i]
@@ -129,11 +129,11 @@ func isCommand(line, name string) bool { return command.SpecOf(line) == command.
 // offerWatches returns a heading and the items that watch the variables which the walk's line uses, or the selected one. The keys are
 // digits from firstKey on.
 func offerWatches(m *Model, firstKey int) []Item {
-	var variables []cluster.Variable
+	var variables []linelog.Variable
 	if item := m.cursor(m.pane()); item.Kind == frame.Variable {
-		variables = slices.DeleteFunc(m.variablesAtRest(), func(v cluster.Variable) bool { return v.Name != item.Name })
+		variables = slices.DeleteFunc(m.variablesAtRest(), func(v linelog.Variable) bool { return v.Name != item.Name })
 	} else if p := m.shownWalk(); p != nil {
-		variables = slices.DeleteFunc(slices.Clone(p.Line().Variables()), func(v cluster.Variable) bool { return !v.IsUsed && !v.IsChanged })
+		variables = slices.DeleteFunc(slices.Clone(p.Line().Variables()), func(v linelog.Variable) bool { return !v.IsUsed && !v.IsChanged })
 	}
 	items := variableWatchItems(m.T("pause when a variable changes"), variables)
 	for i := 1; i < len(items) && firstKey+i-1 <= 9; i++ {
@@ -143,7 +143,7 @@ func offerWatches(m *Model, firstKey int) []Item {
 }
 
 // variablesAtRest returns a copy of the selected node's variables after the shown step.
-func (v *viewer) variablesAtRest() []cluster.Variable {
+func (v *viewer) variablesAtRest() []linelog.Variable {
 	if !v.recordsLines() || v.logOf(v.selected).After(v.at) == nil {
 		return nil
 	}
@@ -151,7 +151,7 @@ func (v *viewer) variablesAtRest() []cluster.Variable {
 }
 
 // variableWatchItems returns a heading and an item for each variable that can be watched, nil if none can.
-func variableWatchItems(heading string, variables []cluster.Variable) []Item {
+func variableWatchItems(heading string, variables []linelog.Variable) []Item {
 	items := []Item{{Does: heading, IsHeading: true}}
 	for _, v := range variables {
 		name, _, _ := strings.Cut(v.Name, "[") // of the map or the slice

@@ -6,6 +6,8 @@ import (
 	"sort"
 
 	"raftviz/cluster"
+	"raftviz/cluster/explain/readycause"
+	"raftviz/cluster/explain/readylist"
 	"raftviz/cluster/history"
 	"raftviz/cluster/view"
 	"raftviz/ui/lang"
@@ -27,9 +29,9 @@ type Found struct {
 	// Events are the events that were found, ordered by step.
 	Events []Ref
 	// Readies is set if only the rows of the table of Readies can match, with their texts there. Set it before the first Search.
-	Readies *cluster.ReadyList
+	Readies *readylist.List
 
-	causes cluster.Causes
+	causes readycause.Finder
 	oldest int // the oldest step that the cluster still has
 }
 

@@ -6,7 +6,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster"
+	"raftviz/cluster/explain/notation"
 	"raftviz/cluster/view"
 	"raftviz/kv"
 	"raftviz/ui/grid"
@@ -187,7 +187,7 @@ func (f *Filter) rowOf(e *view.Event, in lang.Language) string {
 	text := in.Node(e.Node) + " " + in.Say(e)
 	switch e.Subject.(type) {
 	case *view.Message, *raftpb.Entry:
-		text = cluster.Notation{Say: in.Say, Data: data, Width: grid.Width, Clip: grid.Clip}.Event(e) + " | " + text
+		text = notation.Writer{Say: in.Say, Data: data, Width: grid.Width, Clip: grid.Clip}.Event(e) + " | " + text
 	}
 	return strings.ToLower(text)
 }

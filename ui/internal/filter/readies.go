@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftviz/cluster"
+	"raftviz/cluster/explain/readylist"
 	"raftviz/cluster/history"
 	"raftviz/cluster/view"
 )
@@ -38,7 +38,7 @@ func (f *Found) addWorkedOn(kept *history.Kept, number int, read *int) {
 
 // matchRow adds the size of the row's text to read. A bare node chooses the rows of that node. After a word, it can also be a
 // part of the text, as in "vote n3". After the verb of a membership change, it always is.
-func (f *Found) matchRow(kept *history.Kept, r cluster.ReadyRow, read *int) bool {
+func (f *Found) matchRow(kept *history.Kept, r readylist.Row, read *int) bool {
 	asText := f.Filter
 	asText.nodes = asText.termNodes
 	hasPhrase := len(f.Filter.words) > 0 && len(f.Filter.nodes) > len(f.Filter.termNodes)
@@ -70,7 +70,7 @@ func (f *Filter) findChange() string {
 
 // matchRowFacts reports whether a row matches all terms but the words. A Ready has the kinds of its messages, and of its stages
 // that have run. #6 is its own number.
-func (f *Filter) matchRowFacts(kept *history.Kept, r cluster.ReadyRow) bool {
+func (f *Filter) matchRowFacts(kept *history.Kept, r readylist.Row) bool {
 	s, rest := kept.Step(r.Step), *f
 	if r.IsReady && len(f.messages) > 0 {
 		if !slices.Contains(f.messages, r.Ready(kept.Step).Number) {
@@ -84,7 +84,7 @@ func (f *Filter) matchRowFacts(kept *history.Kept, r cluster.ReadyRow) bool {
 	return rest.matchFacts(s, &s.Events[r.Event])
 }
 
-func (k *kinds) matchContent(kept *history.Kept, r cluster.ReadyRow) bool {
+func (k *kinds) matchContent(kept *history.Kept, r readylist.Row) bool {
 	for kind, isWanted := range k.events[:view.NumEventKinds()] {
 		if isWanted && r.Reports(kept.Step, view.EventKind(kind)) {
 			return true

@@ -8,7 +8,8 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster"
+	"raftviz/cluster/explain/notation"
+	"raftviz/cluster/explain/readylist"
 	"raftviz/cluster/history"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -45,7 +46,7 @@ const wholeListWidth = 200
 
 // readRow returns the text of a row. A Ready has its cause, its cells in their long and short forms, each of its entries, and the
 // usual words for its rare parts in the language of the screen.
-func (f *Found) readRow(kept *history.Kept, r cluster.ReadyRow) rowText {
+func (f *Found) readRow(kept *history.Kept, r readylist.Row) rowText {
 	in := f.Language
 	if !r.IsReady {
 		return rowText{words: strings.ToLower(in.Say(r.SayFault(kept.Step)))}
@@ -53,7 +54,7 @@ func (f *Found) readRow(kept *history.Kept, r cluster.ReadyRow) rowText {
 	rd := r.Ready(kept.Step)
 	texts := []string{in.Node(r.Node), in.Say(rd), in.Say(r.SayCause(kept.Step, f.causes))}
 	data := map[*raftpb.Entry]string{}
-	notation := cluster.Notation{Say: in.Say, Width: grid.Width, Clip: grid.Clip, Data: func(e *raftpb.Entry) string {
+	notation := notation.Writer{Say: in.Say, Width: grid.Width, Clip: grid.Clip, Data: func(e *raftpb.Entry) string {
 		if _, isKnown := data[e]; !isKnown {
 			data[e] = in.Say(view.SayData(e))
 		}
@@ -89,12 +90,12 @@ func (f *Found) readRow(kept *history.Kept, r cluster.ReadyRow) rowText {
 }
 
 func sendsChange(m *view.Message) bool {
-	_, index := cluster.Notation{}.Survey(m.LogEntries())
+	_, index := notation.Writer{}.Survey(m.LogEntries())
 	return index > 0
 }
 
 // findKeywords returns the words for what a Ready has, which its cells do not spell out.
-func findKeywords(kept *history.Kept, r cluster.ReadyRow) (words []say.Word) {
+func findKeywords(kept *history.Kept, r readylist.Row) (words []say.Word) {
 	rd := r.Ready(kept.Step)
 	if len(rd.Entries)+len(rd.CommittedEntries) > 0 {
 		words = append(words, say.Word("entry"))

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftviz/cluster"
+	"raftviz/cluster/explain/readycause"
 	"raftviz/cluster/explain/why"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -54,19 +54,19 @@ func explainReady(f *frame.Frame, id view.NodeID, rd *view.Ready) group {
 var continuation = regexp.MustCompile(`\n {4,}`)
 
 // explainLastEntry has the answer of "why" for the node's last entry, if that is not committed.
-func explainLastEntry(f *frame.Frame, n *view.Node) []cluster.Cause {
+func explainLastEntry(f *frame.Frame, n *view.Node) []readycause.Note {
 	if n.Log.Last() <= n.Commit {
 		return nil
 	}
 	text := f.Say(why.Entry(f.View(), n.ID, n.Log.Last()))
 	lines := strings.Split(strings.TrimSpace(continuation.ReplaceAllString(text, " ")), "\n")
 	sentences := say.Each(lines, func(line string) say.Sayer { return say.New("%s", strings.TrimSpace(line)) })
-	return []cluster.Cause{{Step: -1, Heading: sentences[0], Details: sentences[1:]}}
+	return []readycause.Note{{Step: -1, Heading: sentences[0], Details: sentences[1:]}}
 }
 
 // explainMoves has the last change of each next index of a leader, or of the one that the leader has for a follower. The
 // newest is first.
-func explainMoves(f *frame.Frame, n *view.Node) (notes []cluster.Cause) {
+func explainMoves(f *frame.Frame, n *view.Node) (notes []readycause.Note) {
 	if !n.Up || n.Role != view.Leader {
 		if leader := f.View().Leader(); leader != 0 {
 			return f.Causes.LastMove(leader, n.ID)
@@ -78,6 +78,6 @@ func explainMoves(f *frame.Frame, n *view.Node) (notes []cluster.Cause) {
 			notes = append(notes, f.Causes.LastMove(n.ID, p.ID)...)
 		}
 	}
-	slices.SortStableFunc(notes, func(a, b cluster.Cause) int { return b.Step - a.Step })
+	slices.SortStableFunc(notes, func(a, b readycause.Note) int { return b.Step - a.Step })
 	return notes
 }

@@ -3,14 +3,14 @@ package inspect
 import (
 	"slices"
 
-	"raftviz/cluster"
+	"raftviz/cluster/explain/readycause"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/paint"
 )
 
 // causesOf returns the calls into raft that have made an item, which must exist.
-func causesOf(f *frame.Frame, item frame.Item) []cluster.Cause {
+func causesOf(f *frame.Frame, item frame.Item) []readycause.Note {
 	switch item.Kind {
 	case frame.Message:
 		return f.Causes.At(max(item.Step, f.At)).Message(int(item.Number))
@@ -49,7 +49,7 @@ func (d *Description) CauseStep() *int {
 }
 
 // notes writes some calls, each with its details.
-func (w *writer) notes(all []cluster.Cause) {
+func (w *writer) notes(all []readycause.Note) {
 	for _, c := range all {
 		w.wrap(0, paint.Strong, w.Say(c.Heading))
 		for _, detail := range c.Details {
@@ -59,7 +59,7 @@ func (w *writer) notes(all []cluster.Cause) {
 }
 
 // notesText is the same for the clipboard.
-func (d *Description) notesText(all []cluster.Cause) (text string) {
+func (d *Description) notesText(all []readycause.Note) (text string) {
 	for _, c := range all {
 		text += "  " + d.Say(c.Heading) + "\n"
 		for _, detail := range c.Details {

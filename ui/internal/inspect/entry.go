@@ -6,7 +6,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster"
+	"raftviz/cluster/explain/notation"
 	"raftviz/cluster/record"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -46,12 +46,12 @@ func describeEntry(f *frame.Frame, item frame.Item) *Description {
 	return d
 }
 
-// listEntries returns a row for each entry, or run of no-op entries. saver is as in cluster.Notation.Entries.
+// listEntries returns a row for each entry, or run of no-op entries. saver is as in notation.Writer.Entries.
 func listEntries(entries []raftpb.Entry, saver *view.Node, folds bool) (rows []row) {
 	for run := range view.Folded(entries, folds) {
 		replacedOn, first := saver, &run[0]
 		rows = append(rows, row{
-			write: func(w cluster.Notation, width int) cluster.NotationText { return w.Entries(run, replacedOn, width) },
+			write: func(w notation.Writer, width int) notation.Text { return w.Entries(run, replacedOn, width) },
 			open: func(*frame.Frame) *Description {
 				return &Description{Title: sayEntry(first), Term: "entry", groups: []group{entryFields(first)}}
 			},
@@ -63,14 +63,14 @@ func listEntries(entries []raftpb.Entry, saver *view.Node, folds bool) (rows []r
 
 // sayEntry returns "2/5 x=1".
 func sayEntry(e *raftpb.Entry) say.Sayer {
-	return say.Join([]any{notate.Position(e.Term, e.Index), cluster.Notation{}.SayContent(e)}, " ")
+	return say.Join([]any{notate.Position(e.Term, e.Index), notation.Writer{}.SayContent(e)}, " ")
 }
 
 // entryFields returns the fields of an entry. The entry's data is in two fields: as a text, and in
 // hexadecimal.
 func entryFields(e *raftpb.Entry) group {
 	g := fieldsOf("entry", record.EntryOf(&raftpb.Entry{Term: e.Term, Index: e.Index, Type: e.Type}))
-	g.set("data", cluster.Notation{}.SayContent(e))
+	g.set("data", notation.Writer{}.SayContent(e))
 	if len(e.Data) > 0 {
 		g.add("hex", hexOf(e.Data))
 		g.endsWithData = true

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftviz/cluster"
+	"raftviz/cluster/explain/exact"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -18,7 +18,7 @@ import (
 // shownReady is a Ready with its exact form.
 type shownReady struct {
 	*frame.Frame
-	exact *cluster.ExactReady
+	exact *exact.Ready
 	node  view.NodeID
 	// rd is nil for a Ready that waits. step is a step in which the Ready exists.
 	rd   *view.Ready
@@ -44,7 +44,7 @@ func describeReadyField(f *frame.Frame, item frame.Item) *Description {
 	if r.exact == nil {
 		return nil
 	}
-	rows := r.exact.Rows(cluster.ExactWhole, item.Name)
+	rows := r.exact.Rows(exact.FoldNothing, item.Name)
 	if i := rows.Find(item.Name); i >= 0 {
 		return r.describeRow(&rows[i])
 	}
@@ -68,9 +68,9 @@ func (r shownReady) name() say.Sayer {
 func (r shownReady) describeWhole() *Description {
 	d := &Description{Title: r.name(), Term: "Ready", causes: r.Causes.At(max(r.step, r.Oldest)).Ready(r.node, r.rd, "")}
 	var g group
-	for _, row := range r.exact.Rows(cluster.ExactWhole, "") {
+	for _, row := range r.exact.Rows(exact.FoldNothing, "") {
 		if row.Depth == 0 {
-			values := strings.Join(say.Each(row.Fields, cluster.ExactField.String), " ")
+			values := strings.Join(say.Each(row.Fields, exact.Field.String), " ")
 			g.add(row.Label, say.Join([]any{values, row.Gloss}, " · "), termOf(row.Part))
 		}
 	}
@@ -88,7 +88,7 @@ func (r shownReady) describeWhole() *Description {
 }
 
 // describeRow says what the fields of a row mean here, what the paper calls them, and which calls have set them.
-func (r shownReady) describeRow(row *cluster.ExactRow) *Description {
+func (r shownReady) describeRow(row *exact.Row) *Description {
 	d := &Description{Title: say.New("%s of %v", row.Path, r.name()), Term: termOf(row.Part)}
 	if row.Gloss != nil {
 		d.sentences = []any{say.New("Here: %s.", row.Gloss)}
@@ -115,7 +115,7 @@ func (r shownReady) describeRow(row *cluster.ExactRow) *Description {
 // maxQuotedBytes is the number of bytes that a description spells out.
 const maxQuotedBytes = 4096
 
-func exactFields(row *cluster.ExactRow) (g group) {
+func exactFields(row *exact.Row) (g group) {
 	for _, f := range row.Fields {
 		name, value := f.Name, any(f.Value)
 		if name == "" {
@@ -134,7 +134,7 @@ func exactFields(row *cluster.ExactRow) (g group) {
 }
 
 // addMessage adds what a message is for, its cause, and what has become of it.
-func (r shownReady) addMessage(d *Description, row *cluster.ExactRow) {
+func (r shownReady) addMessage(d *Description, row *exact.Row) {
 	m, v := row.Message, r.View()
 	d.Term = m.Type.String()
 	if !m.Partial && (v.RunsRaft() || m.Rejection != nil) {

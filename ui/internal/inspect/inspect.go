@@ -9,7 +9,8 @@ import (
 	"reflect"
 	"strings"
 
-	"raftviz/cluster"
+	"raftviz/cluster/explain/notation"
+	"raftviz/cluster/explain/readycause"
 	"raftviz/cluster/record"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -32,7 +33,7 @@ type Description struct {
 	// sentences are about this item only. Term is for all items of its kind.
 	sentences []any
 	// causes are the calls into raft that have made the item.
-	causes []cluster.Cause
+	causes []readycause.Note
 	groups []group
 	// line is the line of a log that says all this, "" for none.
 	line string
@@ -45,7 +46,7 @@ type group struct {
 	title any
 	rows  []row
 	// notes are sentences in place of rows.
-	notes []cluster.Cause
+	notes []readycause.Note
 	// endsWithData is set if the last row has the bytes of an entry or a snapshot.
 	endsWithData bool
 }
@@ -54,7 +55,7 @@ type group struct {
 type row struct {
 	name, value, means any
 	// write replaces value. It returns one line in the notation, with at most width columns.
-	write func(w cluster.Notation, width int) cluster.NotationText
+	write func(w notation.Writer, width int) notation.Text
 	// open returns the page with the fields of the row. It is nil if there is none.
 	open func(*frame.Frame) *Description
 }

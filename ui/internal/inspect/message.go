@@ -7,7 +7,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster"
+	"raftviz/cluster/explain/readycause"
 	"raftviz/cluster/node"
 	"raftviz/cluster/record"
 	"raftviz/cluster/say"
@@ -93,7 +93,7 @@ func logLineOf(v *view.View, m *view.Message) group {
 	})
 	g := group{title: say.Word("as raft logs it")}
 	for line := range strings.SplitSeq(text, "\n") {
-		g.notes = append(g.notes, cluster.Cause{Heading: say.New("%s", line)})
+		g.notes = append(g.notes, readycause.Note{Heading: say.New("%s", line)})
 	}
 	return g
 }

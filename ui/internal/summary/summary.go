@@ -8,6 +8,7 @@ import (
 	"sort"
 
 	"raftviz/cluster"
+	"raftviz/cluster/explain/readylist"
 	"raftviz/cluster/explain/why"
 	"raftviz/cluster/view"
 )
@@ -20,7 +21,7 @@ type Summary struct {
 	// Refusals are the configuration changes that failed, ordered by step.
 	Refusals []Refusal
 	// Readies has the rows of the table of Readies.
-	Readies cluster.ReadyList
+	Readies readylist.List
 
 	// failed are the comparisons of the stores that have found a wrong answer, ordered by step.
 	failed []*view.Comparison

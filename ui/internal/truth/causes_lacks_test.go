@@ -9,7 +9,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster"
+	"raftviz/cluster/explain/readycause"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
@@ -44,7 +44,7 @@ func askForLacks(m *moment) {
 	askForStops(m)
 }
 
-func printNotes(notes []cluster.Cause) {
+func printNotes(notes []readycause.Note) {
 	for _, n := range notes {
 		say.English(n.Heading)
 		say.Each(n.Details, say.English)

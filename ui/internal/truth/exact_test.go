@@ -8,8 +8,8 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/explain/exact"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -32,7 +32,7 @@ type glossed struct {
 	take *view.Step
 	rd   *view.Ready
 	now  *view.Node
-	row  *cluster.ExactRow
+	row  *exact.Row
 	// m is the message of the row, nil for none.
 	m *view.Message
 }
@@ -44,7 +44,7 @@ func speakOfExactReadies(m *moment) {
 			continue
 		}
 		rd, now := take.Events[0].Subject.(*view.Ready), take.View.Node(take.Node)
-		for _, fold := range []cluster.ExactFold{cluster.ExactWhole, cluster.ExactShortest} {
+		for _, fold := range []exact.Fold{exact.FoldNothing, exact.FoldEmpty} {
 			for _, row := range m.lab.ExactReadies().Taken(at, now, rd).Rows(fold, "") {
 				about := topic{asked: fmt.Sprintf("%s of the Ready of step %d", row.Path, at), id: now.ID, more: glossed{take, rd, now, &row, row.Message}}
 				m.listen(about, func() { _ = say.English(row.Gloss) + say.English(row.Note) })
@@ -137,7 +137,7 @@ func (g glossed) entriesOfRow() []raftpb.Entry {
 	switch {
 	case g.m != nil:
 		return g.m.Entries
-	case g.row.Part == view.PartCommittedEntries || slices.ContainsFunc(g.row.Fields, func(f cluster.ExactField) bool { return f.Value == "rd.CommittedEntries" }):
+	case g.row.Part == view.PartCommittedEntries || slices.ContainsFunc(g.row.Fields, func(f exact.Field) bool { return f.Value == "rd.CommittedEntries" }):
 		return g.rd.CommittedEntries
 	}
 	return g.rd.Entries
@@ -171,7 +171,7 @@ func exactListChecks() checks {
 				"SoftState": g.rd.Soft != nil, "HardState": !raft.IsEmptyHardState(g.rd.Hard), "ReadStates": len(g.rd.ReadStates) > 0, "Entries": len(g.rd.Entries) > 0,
 				"Snapshot": g.rd.Snapshot != nil, "CommittedEntries": len(g.rd.CommittedEntries) > 0, "Messages": len(g.rd.Messages) > 0, "MustSync": g.rd.MustSync,
 			}
-			return !slices.ContainsFunc(g.row.Fields, func(f cluster.ExactField) bool { return isSet[f.Name] })
+			return !slices.ContainsFunc(g.row.Fields, func(f exact.Field) bool { return isSet[f.Name] })
 		}),
 		"%d more": ofGloss(func(s *statement, g glossed) bool {
 			var first, last int
@@ -276,7 +276,7 @@ func exactRequestChecks() checks {
 			return other.String() == g.m.String() && other.Context == g.m.Context
 		}),
 		"unused in this message": ofGloss(func(_ *statement, g glossed) bool {
-			isUsed := func(f cluster.ExactField) bool { return g.m != nil && slices.Contains(usedFields[g.m.Type], f.Name) }
+			isUsed := func(f exact.Field) bool { return g.m != nil && slices.Contains(usedFields[g.m.Type], f.Name) }
 			return !slices.ContainsFunc(g.row.Fields, isUsed)
 		}),
 	}

@@ -8,7 +8,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster"
+	"raftviz/cluster/explain/notation"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/internal/caption/ticksummary"
@@ -102,7 +102,7 @@ func SaySkipped(s *view.Step, e *view.Event) *say.Text {
 		return nil
 	}
 	reason := cmp.Or(lossOfLastVoter(s.View.Node(e.Node).Config, cc.AsV2()), e.Reason)
-	return say.New("%v has skipped %q: %s.", e.Node, cluster.Notation{}.SayContent(skipped), reason)
+	return say.New("%v has skipped %q: %s.", e.Node, notation.Writer{}.SayContent(skipped), reason)
 }
 
 // lossOfLastVoter says that a configuration would have no voter after a change. It returns nil if one is left.

@@ -5,7 +5,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster"
+	"raftviz/cluster/explain/notation"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/internal/pane/notate"
@@ -148,7 +148,7 @@ func HasQuorumFor(l *view.Node, e *raftpb.Entry) bool {
 
 // SayCommitOfChange tells by which quorum a leader has committed a membership change. It needs HasQuorumFor.
 func SayCommitOfChange(l *view.Node, e *raftpb.Entry) *say.Text {
-	return say.New("%v has committed %s with the old quorum: %s.", l.ID, cluster.Notation{}.SayEntry(e, maxChangeColumns), quorum(l.Config))
+	return say.New("%v has committed %s with the old quorum: %s.", l.ID, notation.Writer{}.SayEntry(e, maxChangeColumns), quorum(l.Config))
 }
 
 // FindAutoLeave returns the entry with which raft itself has proposed in a step to leave a joint configuration, nil for none.
@@ -169,5 +169,5 @@ func FindAutoLeave(before *view.View, s *view.Step) *raftpb.Entry {
 
 // SayAutoLeave returns the sentence for a result of FindAutoLeave.
 func SayAutoLeave(id view.NodeID, e *raftpb.Entry) *say.Text {
-	return say.New("raft itself has appended %s on %v.", cluster.Notation{}.SayEntry(e, maxChangeColumns), id)
+	return say.New("raft itself has appended %s on %v.", notation.Writer{}.SayEntry(e, maxChangeColumns), id)
 }

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"raftviz/cluster"
 	"raftviz/cluster/explain/moment"
+	"raftviz/cluster/explain/notation"
 	"raftviz/cluster/explain/why"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -44,7 +44,7 @@ func (t *teller) pendingChange(index uint64) Line {
 	if _, err := view.DecodeConfChange(e); err != nil {
 		return l
 	}
-	change, takesEffect := cluster.Notation{}.SayContent(e), t.foreseeable && why.CanApply(t.lead.Config, e)
+	change, takesEffect := notation.Writer{}.SayContent(e), t.foreseeable && why.CanApply(t.lead.Config, e)
 	switch {
 	case !seesApplying(t.lead):
 		l.Text = say.New("%v has the entry %q in its log.", t.lead.ID, change)

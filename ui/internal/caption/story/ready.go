@@ -6,7 +6,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster"
+	"raftviz/cluster/explain/notation"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/internal/caption/membernews"
@@ -204,7 +204,7 @@ func (c caption) commitsChange(e *raftpb.Entry) bool {
 
 // findChange returns the last membership change among some entries, unless it is their last one or adds a first member.
 func (c caption) findChange(entries []raftpb.Entry) *raftpb.Entry {
-	_, index := cluster.Notation{}.Survey(entries)
+	_, index := notation.Writer{}.Survey(entries)
 	if index == 0 || index == entries[len(entries)-1].Index || c.shown.IsBootstrapTerm(entries[index-entries[0].Index].Term) {
 		return nil
 	}

@@ -4,7 +4,7 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster"
+	"raftviz/cluster/explain/notation"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/internal/pane/notate"
@@ -22,7 +22,7 @@ func (c caption) replay(entries []raftpb.Entry) *say.Text {
 		return say.New("%v gets %s again, because Config.Applied is %d. It must skip what its store already has.", id, places, r.ConfigApplied)
 	}
 	again := say.New("%v gets %s again: its store was only in memory, and Config.Applied is 0.", id, places)
-	if _, lastChange := (cluster.Notation{}).Survey(entries); lastChange > 0 {
+	if _, lastChange := (notation.Writer{}).Survey(entries); lastChange > 0 {
 		return say.New("%s It must call ApplyConfChange again, as only a snapshot keeps the members.", again)
 	}
 	return again

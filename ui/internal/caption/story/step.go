@@ -5,7 +5,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster"
+	"raftviz/cluster/explain/notation"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/internal/pane/notate"
@@ -90,7 +90,7 @@ func Duty(s *view.Step) *say.Text {
 }
 
 // entry names an entry as the panes do.
-func entry(e *raftpb.Entry) *say.Text { return cluster.Notation{}.SayEntry(e, maxWritten) }
+func entry(e *raftpb.Entry) *say.Text { return notation.Writer{}.SayEntry(e, maxWritten) }
 
 // formatRange returns the positions of the first and the last of some entries: "2/5…3/9".
 func formatRange(entries []raftpb.Entry) string {

@@ -1,8 +1,8 @@
 package subject
 
 import (
-	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/explain/readycause"
 	"raftviz/cluster/say"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/caption/story"
@@ -11,17 +11,17 @@ import (
 // This file adds to a caption why the leader sends what it sends.
 
 // causes finds no reason if the caption must not explain, or if nobody could read it.
-func (t teller) causes() cluster.Causes {
+func (t teller) causes() readycause.Finder {
 	in := t.about.in
 	if !t.Narrates || in.Plays || in.Lab == nil {
-		return cluster.Causes{}
+		return readycause.Finder{}
 	}
 	return in.Lab.Causes(in.At)
 }
 
 // withReasons adds the reasons of the tick, of the Ready, of the shown step, or of the steps that the last command has run.
 func (t teller) withReasons(c Caption) Caption {
-	var reasons []cluster.Reason
+	var reasons []readycause.Reason
 	switch in := t.about.in; c.Topic {
 	case Example, Idle, Timers:
 	case Tick:
@@ -33,7 +33,7 @@ func (t teller) withReasons(c Caption) Caption {
 	}
 	if len(reasons) > 0 {
 		c.Topic, c.room = max(c.Topic, Step), t.Room
-		c.reasons = say.Each(reasons, func(r cluster.Reason) string { return t.Say(r.Text) })
+		c.reasons = say.Each(reasons, func(r readycause.Reason) string { return t.Say(r.Text) })
 	}
 	return c
 }
@@ -53,7 +53,7 @@ func (t teller) beginOfReasons() int {
 }
 
 // reasonsOfReady returns why the shown Ready has its messages, and the reports on the way to it or in its shown stage.
-func (t teller) reasonsOfReady() (reasons []cluster.Reason) {
+func (t teller) reasonsOfReady() (reasons []readycause.Reason) {
 	in := t.about.in
 	if in.WentByStep(t.Arrival) {
 		reasons = t.causes().Reasons(in.ownStep().Step - 1)

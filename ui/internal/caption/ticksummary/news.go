@@ -6,7 +6,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster"
+	"raftviz/cluster/explain/notation"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -112,7 +112,7 @@ func replacedChange(r *Row) *say.Text { return r.replacedChange }
 // index, which can be out of date at the end of the tick.
 func SayReplacedChange(step *view.Step, e *view.Event) *say.Text {
 	n, change := step.View.Node(e.Node), say.New("a membership change")
-	at := cluster.Notation{}.Position(n.Log.Term(e.Index), e.Index)
+	at := notation.Writer{}.Position(n.Log.Term(e.Index), e.Index)
 	if n.PendingConfIndex <= n.RaftApplied() {
 		return say.New("%v has replaced a membership change with the no-op entry %s: %s.", n.ID, at, e.Reason)
 	}
@@ -131,7 +131,7 @@ func appliedChange(r *Row) *say.Text {
 	if e.Index == r.Now.Commit && committed(r) != nil {
 		return nil
 	}
-	return say.New("%v has applied %s.", r.Now.ID, cluster.Notation{}.SayEntry(e, maxData))
+	return say.New("%v has applied %s.", r.Now.ID, notation.Writer{}.SayEntry(e, maxData))
 }
 
 // maxData is the number of columns for the content of an entry.
@@ -152,7 +152,7 @@ func committed(r *Row) *say.Text {
 	case len(e.Data) == 0 && r.became(view.Leader):
 		return nil
 	}
-	return say.New("%v has committed its log up to %s.", n.ID, cluster.Notation{}.SayEntry(e, maxData))
+	return say.New("%v has committed its log up to %s.", n.ID, notation.Writer{}.SayEntry(e, maxData))
 }
 
 func appliedSnapshot(r *Row) *say.Text {

@@ -1,7 +1,7 @@
 package ticksummary
 
 import (
-	"raftviz/cluster"
+	"raftviz/cluster/explain/notation"
 	"raftviz/cluster/history"
 	"raftviz/cluster/view"
 )
@@ -14,7 +14,7 @@ func (s *Summary) rankReadies(kept *history.Kept) {
 		rd := &s.Readies[i]
 		if taken := kept.Step(rd.Step).NewReady(); taken != nil {
 			before := kept.Step(rd.Step - 1).View.Node(rd.Node)
-			rd.place, rd.isRare = cluster.Notation{}.RankReady(before, taken, rd.changesRole)
+			rd.place, rd.isRare = notation.Writer{}.RankReady(before, taken, rd.changesRole)
 		}
 	}
 }

@@ -7,7 +7,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster"
+	"raftviz/cluster/explain/notation"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -58,7 +58,7 @@ func entriesText(f *frame.Frame, es []raftpb.Entry) string {
 	case len(es) == 0:
 		return ""
 	case len(es[0].Data) == 0: // the entry of a new leader
-		return several(cluster.Notation{}.Position(es[0].Term, es[0].Index), len(es))
+		return several(notation.Writer{}.Position(es[0].Term, es[0].Index), len(es))
 	}
 	return several(entryText(f, &es[0]), len(es))
 }

@@ -7,7 +7,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3"
 
-	"raftviz/cluster"
+	"raftviz/cluster/explain/notation"
 	"raftviz/cluster/view"
 	"raftviz/ui/paint"
 )
@@ -213,7 +213,7 @@ func (p *Process) members() string {
 	if !c.Joint() && len(c.Learners) == 0 {
 		return p.f.NodeList(c.Voters, " ")
 	}
-	return cluster.Notation{Say: p.f.Say}.Config(c, true).String()
+	return notation.Writer{Say: p.f.Say}.Config(c, true).String()
 }
 
 func (p *Process) snapshotFile() string {

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftviz/cluster"
+	"raftviz/cluster/debuggee/linelog"
 	"raftviz/cluster/view"
 )
 
@@ -29,14 +29,14 @@ const story = `
 func readStory() Log {
 	log := Log{Node: 1}
 	for row := range strings.Lines(strings.TrimSpace(story)) {
-		l := &cluster.Line{Site: &cluster.Site{IsEntry: strings.Contains(row, "+")}}
+		l := &linelog.Line{Site: &linelog.Site{IsEntry: strings.Contains(row, "+")}}
 		fmt.Sscan(row, &l.Step, &l.Goroutine, &l.Call, &l.Depth, &l.Function, &l.Line)
 		log.Lines = append(log.Lines, l)
 	}
-	log.After = func(int) *cluster.Memory {
-		return &cluster.Memory{Goroutines: []*cluster.Goroutine{
-			{Number: 2, Stack: []*cluster.Site{{Function: "apply"}}},
-			{Number: 3, Stack: []*cluster.Site{{Function: "main"}, {Function: "loop"}}},
+	log.After = func(int) *linelog.Memory {
+		return &linelog.Memory{Goroutines: []*linelog.Goroutine{
+			{Number: 2, Stack: []*linelog.Site{{Function: "apply"}}},
+			{Number: 3, Stack: []*linelog.Site{{Function: "main"}, {Function: "loop"}}},
 		}}
 	}
 	return log
@@ -64,7 +64,7 @@ func TestWhereAMoveLeads(t *testing.T) {
 		{name: "out of a handler follows its end", move: Out, from: 0, to: 8},
 		{name: "out of the loop never comes", move: Out, from: 8, to: notYet, in: 3},
 	} {
-		to, waits := log.Find(log.Lines[c.from], c.move, 4, func(l *cluster.Line) bool { return l == log.Lines[c.stop] })
+		to, waits := log.Find(log.Lines[c.from], c.move, 4, func(l *linelog.Line) bool { return l == log.Lines[c.stop] })
 		in := 0
 		if waits != nil {
 			in = waits.Number
@@ -78,14 +78,14 @@ func TestWhereAMoveLeads(t *testing.T) {
 func TestOverDoesNotTakeTheGoroutineOfALaterProcessForItsOwn(t *testing.T) {
 	log := readStory()
 	up := log.After
-	log.After = func(step int) *cluster.Memory {
+	log.After = func(step int) *linelog.Memory {
 		if step == 3 {
 			return nil
 		}
 		return up(step)
 	}
 	log.Lines[10].Goroutine, log.Lines[10].Depth = 2, -1
-	if to, _ := log.Find(log.Lines[3], Over, 4, func(*cluster.Line) bool { return false }); to != log.Lines[4] {
+	if to, _ := log.Find(log.Lines[3], Over, 4, func(*linelog.Line) bool { return false }); to != log.Lines[4] {
 		t.Errorf("over leads to %v", to)
 	}
 }
@@ -130,11 +130,11 @@ func TestAWalkBeginsInMainOrInTheCallOfAStatement(t *testing.T) {
 
 func TestATransferBelongsToItsSenderTheNextLineAndItsReceiver(t *testing.T) {
 	log := readStory()
-	sendOf := func(l *cluster.Line) *cluster.Send {
+	sendOf := func(l *linelog.Line) *linelog.Send {
 		if l != log.Lines[2] {
 			return nil
 		}
-		return &cluster.Send{Receiver: log.Lines[3]}
+		return &linelog.Send{Receiver: log.Lines[3]}
 	}
 	for i := range log.Lines {
 		if sender, _ := (Place{log, i}).Transfer(sendOf); (sender == log.Lines[2]) != (2 <= i && i <= 4) {
@@ -154,7 +154,7 @@ func TestTheStackHasTheCallersFromEarlierSteps(t *testing.T) {
 func TestDoneLeavesOutOtherCallsAndEarlierRounds(t *testing.T) {
 	var log Log
 	for i, number := range []int{1, 2, 3, 4, 5, 2, 3, 9, 5} {
-		log.Lines = append(log.Lines, &cluster.Line{Site: &cluster.Site{Source: view.Source{Line: number}}, Call: number / 9, Step: i})
+		log.Lines = append(log.Lines, &linelog.Line{Site: &linelog.Site{Source: view.Source{Line: number}}, Call: number / 9, Step: i})
 	}
 	done := Place{log, 8}.Done()
 	if got := slices.Sorted(maps.Keys(done)); !slices.Equal(got, []int{1, 2, 3}) || done[3].Step != 6 {

@@ -3,7 +3,7 @@ package linewalk
 import (
 	"slices"
 
-	"raftviz/cluster"
+	"raftviz/cluster/debuggee/linelog"
 	"raftviz/cluster/view"
 )
 
@@ -24,7 +24,7 @@ const (
 //
 // to is nil if that line has not run up to the step newest. waits is then the goroutine of the move, unless the move is Next or
 // the goroutine has ended.
-func (l Log) Find(from *cluster.Line, move Move, newest int, stops func(*cluster.Line) bool) (to *cluster.Line, waits *cluster.Goroutine) {
+func (l Log) Find(from *linelog.Line, move Move, newest int, stops func(*linelog.Line) bool) (to *linelog.Line, waits *linelog.Goroutine) {
 	last := l.First(from.Step)
 	last += slices.Index(l.Lines[last:], from)
 	if move == Next {
@@ -84,7 +84,7 @@ func hasSnapshot(s *view.Step) bool {
 // initialisation of the packages. A snapshot begins in the function that the loop calls for it.
 func (l Log) BeginningOf(cause *view.Step) int {
 	first := l.First(cause.Step)
-	begins := func(line *cluster.Line) bool {
+	begins := func(line *linelog.Line) bool {
 		return line.IsEntry && (cause.Kind != view.KindStart || line.Function == "main")
 	}
 	return first + max(slices.IndexFunc(l.Lines[first:l.First(cause.Step+1)], begins), 0)

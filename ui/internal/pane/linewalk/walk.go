@@ -7,17 +7,17 @@ import (
 	"slices"
 	"strings"
 
-	"raftviz/cluster"
+	"raftviz/cluster/debuggee/linelog"
 	"raftviz/cluster/view"
 )
 
-// Log is the part of a cluster.LineLog that a walk reads.
+// Log is the part of a linelog.Log that a walk reads.
 type Log struct {
 	Node view.NodeID
 	// Lines are in the order in which they ran.
-	Lines []*cluster.Line
+	Lines []*linelog.Line
 	// After returns the process at rest after a step, nil if it is down.
-	After func(step int) *cluster.Memory
+	After func(step int) *linelog.Memory
 }
 
 // Place is a line of a log that runs next.
@@ -27,16 +27,16 @@ type Place struct {
 }
 
 // Line returns the line of the place.
-func (p Place) Line() *cluster.Line { return p.Lines[p.Index] }
+func (p Place) Line() *linelog.Line { return p.Lines[p.Index] }
 
 // First returns the index of the first line from a step on. It is len(l.Lines) if there is none.
 func (l Log) First(step int) int {
-	i, _ := slices.BinarySearchFunc(l.Lines, step, func(line *cluster.Line, step int) int { return line.Step - step })
+	i, _ := slices.BinarySearchFunc(l.Lines, step, func(line *linelog.Line, step int) int { return line.Step - step })
 	return i
 }
 
 // LineAt returns the line with an index, nil beyond the last one.
-func (l Log) LineAt(index int) *cluster.Line {
+func (l Log) LineAt(index int) *linelog.Line {
 	if index >= len(l.Lines) {
 		return nil
 	}
@@ -44,7 +44,7 @@ func (l Log) LineAt(index int) *cluster.Line {
 }
 
 // Goroutine returns a goroutine at rest after a step, nil if it does not exist then.
-func (l Log) Goroutine(number, step int) *cluster.Goroutine {
+func (l Log) Goroutine(number, step int) *linelog.Goroutine {
 	if memory := l.After(step); memory != nil {
 		for _, g := range memory.Goroutines {
 			if g.Number == number {
@@ -56,7 +56,7 @@ func (l Log) Goroutine(number, step int) *cluster.Goroutine {
 }
 
 // Stack returns the line of each call that leads to the place, the outermost first. The last one is the place's own.
-func (p Place) Stack() (stack []*cluster.Site) {
+func (p Place) Stack() (stack []*linelog.Site) {
 	now := p.Line()
 	if g := p.Goroutine(now.Goroutine, now.Step-1); g != nil {
 		stack = slices.Clone(g.Stack)
@@ -74,8 +74,8 @@ const maxBack = 2000
 
 // Done returns the lines that have run in the place's call, by their numbers. It has only the newest round of a loop, because
 // the marks and values of earlier ones would seem to belong to it.
-func (p Place) Done() map[int]*cluster.Line {
-	done, above := map[int]*cluster.Line{}, math.MaxInt
+func (p Place) Done() map[int]*linelog.Line {
+	done, above := map[int]*linelog.Line{}, math.MaxInt
 	for _, l := range slices.Backward(p.Lines[max(p.Index-maxBack, 0):p.Index]) {
 		if l.Call != p.Line().Call {
 			continue
@@ -91,7 +91,7 @@ func (p Place) Done() map[int]*cluster.Line {
 }
 
 // Nearest returns the first line after the place that matches, or else the last one up to the place. It is nil if no line matches.
-func (p Place) Nearest(matches func(*cluster.Line) bool) *cluster.Line {
+func (p Place) Nearest(matches func(*linelog.Line) bool) *linelog.Line {
 	if i := slices.IndexFunc(p.Lines[p.Index+1:], matches); i >= 0 {
 		return p.Lines[p.Index+1+i]
 	}
@@ -99,11 +99,11 @@ func (p Place) Nearest(matches func(*cluster.Line) bool) *cluster.Line {
 }
 
 // Transfer returns the send that belongs to the place, and the line that makes it. That is the place's own line, or else the one whose
-// value has arrived there, or else the previous line of its call. Both are nil for none. sendOf is cluster.LineLog.Send.
-func (p Place) Transfer(sendOf func(*cluster.Line) *cluster.Send) (sender *cluster.Line, send *cluster.Send) {
+// value has arrived there, or else the previous line of its call. Both are nil for none. sendOf is linelog.Log.Send.
+func (p Place) Transfer(sendOf func(*linelog.Line) *linelog.Send) (sender *linelog.Line, send *linelog.Send) {
 	now, before := p.Line(), p.Lines[max(p.Index-maxBack, 0):p.Index]
-	hasArrived := func(l *cluster.Line) bool { return sendOf(l) != nil && sendOf(l).Receiver == now }
-	for _, sender := range []*cluster.Line{now, Last(before, hasArrived), Last(before, func(l *cluster.Line) bool { return l.Call == now.Call })} {
+	hasArrived := func(l *linelog.Line) bool { return sendOf(l) != nil && sendOf(l).Receiver == now }
+	for _, sender := range []*linelog.Line{now, Last(before, hasArrived), Last(before, func(l *linelog.Line) bool { return l.Call == now.Call })} {
 		if sender != nil && sendOf(sender) != nil {
 			return sender, sendOf(sender)
 		}
@@ -112,7 +112,7 @@ func (p Place) Transfer(sendOf func(*cluster.Line) *cluster.Send) (sender *clust
 }
 
 // Last returns the last line that matches, nil for none.
-func Last(lines []*cluster.Line, matches func(*cluster.Line) bool) *cluster.Line {
+func Last(lines []*linelog.Line, matches func(*linelog.Line) bool) *linelog.Line {
 	for _, l := range slices.Backward(lines) {
 		if matches(l) {
 			return l
@@ -131,7 +131,7 @@ func ShortName(function string) string {
 }
 
 // Path returns the names of the calls in a stack: "startRaft › replayWAL".
-func Path(stack []*cluster.Site) string {
+func Path(stack []*linelog.Site) string {
 	var names []string
 	for _, s := range stack {
 		names = append(names, ShortName(s.Function))

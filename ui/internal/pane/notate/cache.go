@@ -3,7 +3,7 @@ package notate
 import (
 	"slices"
 
-	"raftviz/cluster"
+	"raftviz/cluster/explain/notation"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/pane/memo"
@@ -54,7 +54,7 @@ func Quorum(f *frame.Frame, n *view.Node, agrees func(view.NodeID) bool, index u
 }
 
 // PaintWaiting colours a field of the Ready that waits on a node in the shown step. write returns its text for that width.
-func PaintWaiting(f *frame.Frame, id view.NodeID, part view.ReadyPart, width int, write func() cluster.NotationText) []paint.Piece {
+func PaintWaiting(f *frame.Frame, id view.NodeID, part view.ReadyPart, width int, write func() notation.Text) []paint.Piece {
 	type key struct {
 		step  *view.Step
 		node  view.NodeID

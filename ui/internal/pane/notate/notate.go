@@ -4,7 +4,7 @@ package notate
 import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster"
+	"raftviz/cluster/explain/notation"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -17,24 +17,24 @@ import (
 const Whole = 400
 
 // Of returns the notation of a frame.
-func Of(f *frame.Frame) cluster.Notation {
-	return cluster.Notation{Say: f.Say, Data: f.EntryText, Width: grid.Width, Clip: grid.Clip}
+func Of(f *frame.Frame) notation.Writer {
+	return notation.Writer{Say: f.Say, Data: f.EntryText, Width: grid.Width, Clip: grid.Clip}
 }
 
 // In returns the notation of a language. It has no cache for the texts of entries.
-func In(l lang.Language) cluster.Notation {
+func In(l lang.Language) notation.Writer {
 	data := func(e *raftpb.Entry) string { return l.Say(view.SayData(e)) }
-	return cluster.Notation{Say: l.Say, Data: data, Width: grid.Width, Clip: grid.Clip}
+	return notation.Writer{Say: l.Say, Data: data, Width: grid.Width, Clip: grid.Clip}
 }
 
 // Position returns a place in a log: "2/5".
-func Position(term, index uint64) string { return cluster.Notation{}.Position(term, index) }
+func Position(term, index uint64) string { return notation.Writer{}.Position(term, index) }
 
 // Run returns the places of some entries of one term: "2/5…2/11".
-func Run(term uint64, s view.Span) string { return cluster.Notation{}.Run(term, s) }
+func Run(term uint64, s view.Span) string { return notation.Writer{}.Run(term, s) }
 
 // Paint returns a text with its colours. It returns nil for nil.
-func Paint(text cluster.NotationText) (pieces []paint.Piece) {
+func Paint(text notation.Text) (pieces []paint.Piece) {
 	for _, p := range text {
 		style := paint.Text
 		switch {

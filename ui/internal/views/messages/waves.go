@@ -7,7 +7,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster"
+	"raftviz/cluster/explain/notation"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -71,7 +71,7 @@ func (w wires) drawAboveWaves(c grid.Canvas, hasArrows bool, hidden int) {
 // give way first, and of these the last ones.
 func mainWaves(all []ticksummary.Wave, rows int) (shown []ticksummary.Wave, hidden int) {
 	rank := func(w ticksummary.Wave) int {
-		place, _ := cluster.Notation{}.Rank(w.First, w.Fate == ticksummary.Lost, false)
+		place, _ := notation.Writer{}.Rank(w.First, w.Fate == ticksummary.Lost, false)
 		return place
 	}
 	shown = slices.Clone(all)

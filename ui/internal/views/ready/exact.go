@@ -3,7 +3,7 @@ package ready
 import (
 	"slices"
 
-	"raftviz/cluster"
+	"raftviz/cluster/explain/exact"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -16,9 +16,9 @@ import (
 
 // Exact returns the exact form of the Ready that the panes show, or of the one that waits. It returns nil if there is none, and
 // if a lesson asks for it.
-func Exact(f *frame.Frame) *cluster.ExactReady { return newReadyView(f).exact() }
+func Exact(f *frame.Frame) *exact.Ready { return newReadyView(f).exact() }
 
-func (v *readyView) exact() *cluster.ExactReady {
+func (v *readyView) exact() *exact.Ready {
 	type key struct {
 		step *view.Step
 		node view.NodeID
@@ -28,7 +28,7 @@ func (v *readyView) exact() *cluster.ExactReady {
 	if isHidden || v.rd != nil && v.rd.IsStart() || v.rd == nil && !v.node.ReadyWaiting {
 		return nil
 	}
-	return memo.Get(v.Memo, key{v.Step(v.At), v.node.ID, v.rd}, func() *cluster.ExactReady {
+	return memo.Get(v.Memo, key{v.Step(v.At), v.node.ID, v.rd}, func() *exact.Ready {
 		switch {
 		case v.rd == nil:
 			return v.ExactReadies.Waiting(v.At, v.node)
@@ -69,7 +69,7 @@ type exactLine struct {
 
 // exactPage is a Ready in the lines of a pane.
 type exactPage struct {
-	rows  cluster.ExactRows
+	rows  exact.Rows
 	lines []exactLine
 	// glossX is the column of the glosses, 0 if they stand at the right edge.
 	width, glossX int
@@ -184,22 +184,22 @@ func (v *readyView) drawNoExact(c grid.Canvas) {
 }
 
 // fitExact returns the least folded form that fits, or else the most folded one. A user who selects rows can reach all fields.
-func (v *readyView) fitExact(rd *cluster.ExactReady, width, height int) *exactPage {
+func (v *readyView) fitExact(rd *exact.Ready, width, height int) *exactPage {
 	type key struct {
-		rd            *cluster.ExactReady
+		rd            *exact.Ready
 		width, height int
-		most          cluster.ExactFold
+		most          exact.Fold
 		unfolded      string
 	}
-	k := key{rd, width, height, cluster.ExactShortest, v.Exact.Unfolded}
+	k := key{rd, width, height, exact.FoldEmpty, v.Exact.Unfolded}
 	switch {
 	case k.unfolded != "":
-		k.most = cluster.ExactWhole
+		k.most = exact.FoldNothing
 	case v.Focus == frame.FieldsPane && v.Cursors[frame.FieldsPane].Kind == frame.ReadyField:
-		k.most = cluster.ExactWithoutRepeats
+		k.most = exact.FoldRepeats
 	}
 	return memo.Get(v.Memo, k, func() *exactPage {
-		for fold := cluster.ExactWhole; fold < k.most; fold++ {
+		for fold := exact.FoldNothing; fold < k.most; fold++ {
 			if page := v.breakRows(rd.RowsWithin(fold, k.unfolded, height), width); page.rows != nil && len(page.lines) <= height {
 				return page
 			}
@@ -229,7 +229,7 @@ func (v *readyView) exactBodyRows(height int) int {
 }
 
 // breakRows makes the lines of a pane of that width.
-func (v *readyView) breakRows(rows cluster.ExactRows, width int) *exactPage {
+func (v *readyView) breakRows(rows exact.Rows, width int) *exactPage {
 	page := &exactPage{rows: rows, width: width}
 	if width >= minBesideWidth {
 		page.glossX = min(width-glossWidth, maxGlossColumn)
@@ -271,7 +271,7 @@ func (p *exactPage) addRow(i int, note string, gloss int) {
 }
 
 // roomOf returns the width for the names and the values of a row.
-func (p *exactPage) roomOf(r *cluster.ExactRow, gloss int) int {
+func (p *exactPage) roomOf(r *exact.Row, gloss int) int {
 	usual := p.glossX - exactIndent - 1
 	switch canShift := p.glossX+maxGlossShift+gloss < p.width; {
 	case p.glossX == 0 || r.IsEmpty():
@@ -283,7 +283,7 @@ func (p *exactPage) roomOf(r *cluster.ExactRow, gloss int) int {
 }
 
 // paintFields returns the fields of a line, each with a blank after it.
-func paintFields(r *cluster.ExactRow, fields []cluster.ExactField) (pieces []paint.Piece) {
+func paintFields(r *exact.Row, fields []exact.Field) (pieces []paint.Piece) {
 	for _, f := range fields {
 		name, style := paint.Dim, paint.Strong
 		switch {

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftviz/cluster"
+	"raftviz/cluster/explain/exact"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
@@ -37,7 +37,7 @@ func (m exactMark) besideGloss(gloss string, width int) []paint.Piece {
 }
 
 // markRows returns the mark of each row, and the index of the first row that the next stage handles, or else 0.
-func (v *readyView) markRows(rows cluster.ExactRows) (marks []exactMark, firstNext int) {
+func (v *readyView) markRows(rows exact.Rows) (marks []exactMark, firstNext int) {
 	marks = make([]exactMark, len(rows))
 	if v.rd == nil || v.Walk != nil { // a walk stands within the step, and the marks are those after it
 		return marks, 0
@@ -86,7 +86,7 @@ var nextWords = map[view.Stage]say.Word{
 	view.SendResponses: say.Word("next: deliver them"), view.ReportApplied: say.Word("next: deliver them"),
 }
 
-func (v *readyView) markInStages(r *cluster.ExactRow) (m exactMark) {
+func (v *readyView) markInStages(r *exact.Row) (m exactMark) {
 	stage, first := v.current(), v.state(r.Stages[0])
 	hasRoute := r.Part != view.PartMustSync && r.Part != view.PartResponses
 	if hasRoute {

@@ -1,7 +1,7 @@
 package ready
 
 import (
-	"raftviz/cluster"
+	"raftviz/cluster/explain/notation"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/pane/notate"
@@ -60,7 +60,7 @@ func (v *readyView) waitingEntries(name view.ReadyPart, s view.Span, saver *view
 	if s.Len() > 0 {
 		d.writes, d.lastChange = v.notation.SurveyLog(v.node.Log, s)
 		d.fit = func(width int) []paint.Piece {
-			return notate.PaintWaiting(v.Frame, v.node.ID, name, width, func() cluster.NotationText {
+			return notate.PaintWaiting(v.Frame, v.node.ID, name, width, func() notation.Text {
 				return v.notation.EntriesInLog(v.node.Log, s, saver, width)
 			})
 		}
@@ -72,7 +72,7 @@ func (v *readyView) waitingMessages(name view.ReadyPart, counts view.MessageCoun
 	d := field{name: name}
 	if len(counts) > 0 {
 		d.fit = func(width int) []paint.Piece {
-			return notate.PaintWaiting(v.Frame, v.node.ID, name, width, func() cluster.NotationText {
+			return notate.PaintWaiting(v.Frame, v.node.ID, name, width, func() notation.Text {
 				return v.notation.WaitingMessagesOf(v.node, counts, width)
 			})
 		}

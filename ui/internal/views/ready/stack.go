@@ -3,7 +3,7 @@ package ready
 import (
 	"fmt"
 
-	"raftviz/cluster"
+	"raftviz/cluster/explain/stack"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/paint"
@@ -13,7 +13,7 @@ import (
 // This file draws the output of the command "stack" in the code pane.
 
 // StackItem returns row i of a stack as an item that can be selected until the next step. It is the zero Item for no row.
-func StackItem(s *cluster.Stack, i, step int) frame.Item {
+func StackItem(s *stack.Tree, i, step int) frame.Item {
 	if i < 0 || i >= len(s.Rows) {
 		return frame.Item{}
 	}

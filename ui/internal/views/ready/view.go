@@ -5,7 +5,7 @@ import (
 	"cmp"
 	"slices"
 
-	"raftviz/cluster"
+	"raftviz/cluster/explain/notation"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -27,7 +27,7 @@ type readyView struct {
 	ran [view.ReportApplied + 1]*view.Step
 	// pane is the pane in which the stages are drawn.
 	pane     frame.Pane
-	notation cluster.Notation
+	notation notation.Writer
 }
 
 func newReadyView(f *frame.Frame) *readyView {

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftviz/cluster"
+	"raftviz/cluster/debuggee/linelog"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/linewalk"
@@ -34,7 +34,7 @@ func (v *readyView) walkListing(l listing) listing {
 }
 
 // walkTitle names the node and the calls. It leaves out the outer calls that do not fit.
-func walkTitle(node string, stack []*cluster.Site, width int) string {
+func walkTitle(node string, stack []*linelog.Site, width int) string {
 	title := fmt.Sprintf("%s · %s", node, linewalk.Path(stack))
 	for ; grid.Width(title) > width && len(stack) > 1; stack = stack[1:] {
 		title = fmt.Sprintf("%s · … › %s", node, linewalk.Path(stack[1:]))
@@ -47,7 +47,7 @@ func (v *readyView) changesIn(s *view.Step) []paint.Piece {
 	if s == nil || v.Lines == nil {
 		return nil
 	}
-	isNewOrSame := func(v cluster.Variable) bool { return v.Before == "" }
+	isNewOrSame := func(v linelog.Variable) bool { return v.Before == "" }
 	return walkpane.Changes(v.Frame, slices.DeleteFunc(v.Lines(s.Node).Variables(s.Step), isNewOrSame))
 }
 
@@ -57,7 +57,7 @@ func (p *steppedCode) markInnerLines(s *view.Step, statement int) {
 		return
 	}
 	lines, loop := p.Lines(s.Node).In(s.Step), p.Program.Loop
-	first := slices.IndexFunc(lines, func(l *cluster.Line) bool { return l.File == loop.File && l.Line == statement })
+	first := slices.IndexFunc(lines, func(l *linelog.Line) bool { return l.File == loop.File && l.Line == statement })
 	if first < 0 {
 		return
 	}

@@ -3,7 +3,7 @@ package readytable
 import (
 	"strconv"
 
-	"raftviz/cluster"
+	"raftviz/cluster/explain/readylist"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/notate"
@@ -15,12 +15,12 @@ const (
 	nameColumn
 	causeColumn
 	firstPartColumn
-	columnCount    = firstPartColumn + len(cluster.ReadyParts)
+	columnCount    = firstPartColumn + len(readylist.Parts)
 	snapshotColumn = columnCount - 1
 )
 
 // partIn returns the field of the Ready in a column from firstPartColumn on.
-func partIn(column int) view.ReadyPart { return cluster.ReadyParts[column-firstPartColumn] }
+func partIn(column int) view.ReadyPart { return readylist.Parts[column-firstPartColumn] }
 
 // partFormats has the titles that replace the name of a field in a narrow column, and the usual width of that column in a narrow
 // and in a wide table. All widths grow or shrink in proportion.

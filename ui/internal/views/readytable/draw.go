@@ -8,7 +8,8 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster"
+	"raftviz/cluster/explain/notation"
+	"raftviz/cluster/explain/readylist"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -21,7 +22,7 @@ import (
 type drawing struct {
 	table
 	columns  [columnCount]column
-	notation cluster.Notation
+	notation notation.Writer
 }
 
 // ChangeSign marks the row of a Ready that has a membership change.
@@ -130,7 +131,7 @@ func faultStyle(e *view.Event) grid.Style {
 	return paint.Warn
 }
 
-func (d *drawing) drawReady(c grid.Canvas, r cluster.ReadyRow) {
+func (d *drawing) drawReady(c grid.Canvas, r readylist.Row) {
 	s, rd := d.Step(r.Step), r.Ready(d.Step)
 	nameStyle := paint.Text
 	if r.CutAt > 0 && r.CutAt <= max(d.At, d.SeenUpTo) {
@@ -166,7 +167,7 @@ func (d *drawing) drawReady(c grid.Canvas, r cluster.ReadyRow) {
 }
 
 // formatCause returns the cause of a Ready. Outside a lesson, a message loses a part of its type before it loses its sender.
-func (d *drawing) formatCause(r cluster.ReadyRow) string {
+func (d *drawing) formatCause(r readylist.Row) string {
 	s, width := d.Step(r.Step), d.columns[causeColumn].width
 	text := d.CellText(s, causeColumn, 0, func() string { return d.Say(r.SayCause(d.Step, d.Causes)) })
 	if d.Lesson != nil || grid.Width(text) <= width {
@@ -184,7 +185,7 @@ func (d *drawing) formatCause(r cluster.ReadyRow) string {
 }
 
 // locateCell lets a lesson point at a field of the shown Ready, and at an entry in any Ready.
-func (d *drawing) locateCell(c grid.Canvas, r cluster.ReadyRow, i int) {
+func (d *drawing) locateCell(c grid.Canvas, r readylist.Row, i int) {
 	if d.Lesson == nil {
 		return
 	}

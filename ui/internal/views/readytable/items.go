@@ -1,7 +1,7 @@
 package readytable
 
 import (
-	"raftviz/cluster"
+	"raftviz/cluster/explain/readylist"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/views/ready"
@@ -9,7 +9,7 @@ import (
 
 // This file says where the keys lead. The item of a row is its event, with the node.
 
-func itemOf(r cluster.ReadyRow) frame.Item {
+func itemOf(r readylist.Row) frame.Item {
 	return frame.Item{Kind: frame.Event, Node: r.Node, Step: r.Step, Number: uint64(r.Event)}
 }
 

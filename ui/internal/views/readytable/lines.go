@@ -8,7 +8,7 @@ import (
 	"slices"
 	"sort"
 
-	"raftviz/cluster"
+	"raftviz/cluster/explain/readylist"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 )
@@ -52,7 +52,7 @@ func newTable(f *frame.Frame) table {
 	return t
 }
 
-func (t *table) row(position int) cluster.ReadyRow {
+func (t *table) row(position int) readylist.Row {
 	list := &t.Summary.Readies
 	if t.isFiltered {
 		ref := t.Found.Events[position]

@@ -13,7 +13,7 @@ package ringview
 import (
 	"slices"
 
-	"raftviz/cluster"
+	"raftviz/cluster/explain/notation"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -45,7 +45,7 @@ func WhyNoRoom(f *frame.Frame) string {
 // picture has what the parts of one drawing share. A node's index in nodes is also that of its box and of its side.
 type picture struct {
 	*frame.Frame
-	notation cluster.Notation
+	notation notation.Writer
 	plan     ringlayout.Plan
 	nodes    []*view.Node
 	sides    traffic.Sides

@@ -8,7 +8,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster"
+	"raftviz/cluster/explain/notation"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/notate"
@@ -26,7 +26,7 @@ func isAnswer(m *view.Message) bool {
 }
 
 // signOf returns the sign of an answer, or a dot for any other message.
-func signOf(m *view.Message) string { return cmp.Or(cluster.Notation{}.Sign(m), "●") }
+func signOf(m *view.Message) string { return cmp.Or(notation.Writer{}.Sign(m), "●") }
 
 // colorOf returns the style of a lane. Entries have the colour of their term, as in the logs.
 func colorOf(m *view.Message) grid.Style {

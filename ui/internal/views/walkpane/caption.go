@@ -1,7 +1,7 @@
 package walkpane
 
 import (
-	"raftviz/cluster"
+	"raftviz/cluster/debuggee/linelog"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -68,7 +68,7 @@ func tellLeftOut(f *frame.Frame) string {
 	return ""
 }
 
-func tellSend(f *frame.Frame, sender *cluster.Line, send *cluster.Send) string {
+func tellSend(f *frame.Frame, sender *linelog.Line, send *linelog.Send) string {
 	if send == nil {
 		return ""
 	}

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftviz/cluster"
+	"raftviz/cluster/debuggee/linelog"
 	"raftviz/cluster/say"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -73,19 +73,19 @@ func (l *rowList) endOf(row int) int {
 }
 
 // addGoroutines adds the goroutine of the Ready loop first, and the others by their places, so that they stay in their rows.
-func (l *rowList) addGoroutines(f *frame.Frame, log *cluster.LineLog) {
+func (l *rowList) addGoroutines(f *frame.Frame, log *linelog.Log) {
 	memory := log.After(f.At)
-	order := func(g *cluster.Goroutine) string {
+	order := func(g *linelog.Goroutine) string {
 		if RunsLoop(f, g.Stack) {
 			return ""
 		}
 		return PlaceOf(g.Stack[0]) + g.Stack[0].Function
 	}
-	all := slices.SortedStableFunc(slices.Values(memory.Goroutines), func(a, b *cluster.Goroutine) int { return cmp.Compare(order(a), order(b)) })
+	all := slices.SortedStableFunc(slices.Values(memory.Goroutines), func(a, b *linelog.Goroutine) int { return cmp.Compare(order(a), order(b)) })
 	for _, g := range all {
 		at := g.Stack[len(g.Stack)-1]
 		head := []paint.Piece{paint.In(paint.Strong, linewalk.Path(g.Stack)), paint.Label("  " + PlaceOf(at))}
-		if slices.ContainsFunc(log.In(f.At), func(line *cluster.Line) bool { return line.Goroutine == g.Number }) {
+		if slices.ContainsFunc(log.In(f.At), func(line *linelog.Line) bool { return line.Goroutine == g.Number }) {
 			head = append(head, paint.In(paint.Accent, "  » "+f.T("has run in this step")))
 		}
 		l.add(frame.Item{Kind: frame.Goroutine, Number: uint64(g.Number)}, 0, head...)
@@ -97,7 +97,7 @@ func (l *rowList) addGoroutines(f *frame.Frame, log *cluster.LineLog) {
 }
 
 // waitOf says where a goroutine stands: before a statement of the loop, at channels, or in a call.
-func waitOf(f *frame.Frame, g *cluster.Goroutine) []paint.Piece {
+func waitOf(f *frame.Frame, g *linelog.Goroutine) []paint.Piece {
 	at := g.Stack[len(g.Stack)-1]
 	code := strings.TrimSuffix(strings.TrimSpace(f.Program.Text(at.File, at.Line)), " {")
 	switch {
@@ -110,17 +110,17 @@ func waitOf(f *frame.Frame, g *cluster.Goroutine) []paint.Piece {
 }
 
 // RunsLoop reports whether the stack of a goroutine has the Ready loop.
-func RunsLoop(f *frame.Frame, stack []*cluster.Site) bool {
-	return slices.ContainsFunc(stack, func(s *cluster.Site) bool { return f.Program.Loop.Has(s.File, s.Line) })
+func RunsLoop(f *frame.Frame, stack []*linelog.Site) bool {
+	return slices.ContainsFunc(stack, func(s *linelog.Site) bool { return f.Program.Loop.Has(s.File, s.Line) })
 }
 
-func (l *rowList) addVariables(f *frame.Frame, all []cluster.Variable) {
+func (l *rowList) addVariables(f *frame.Frame, all []linelog.Variable) {
 	l.add(frame.Item{}, 0)
 	l.add(frame.Item{}, 0, paint.In(paint.Title, f.T("variables")))
 	for _, v := range all {
 		l.add(frame.Item{Kind: frame.Variable, Name: v.Name}, 0, format(f, v)...)
 	}
-	if slices.ContainsFunc(all, func(v cluster.Variable) bool { return v.IsOld }) {
+	if slices.ContainsFunc(all, func(v linelog.Variable) bool { return v.IsOld }) {
 		l.add(frame.Item{}, 0, paint.Label(whyOld(f)))
 	}
 }
@@ -134,10 +134,10 @@ func Describe(f *frame.Frame, item frame.Item) string {
 	case log == nil || log.After(f.At) == nil:
 	case item.Kind == frame.Variable:
 		all := withExactReady(f, f.Selected, f.At, log.Variables(f.At))
-		return list(f, slices.DeleteFunc(all, func(v cluster.Variable) bool { return v.Name != item.Name }))
+		return list(f, slices.DeleteFunc(all, func(v linelog.Variable) bool { return v.Name != item.Name }))
 	case item.Kind == frame.Goroutine:
 		if g := (linewalk.Log{After: log.After}).Goroutine(int(item.Number), f.At); g != nil {
-			return strings.Join(say.Each(g.Stack, func(s *cluster.Site) string { return s.Function + " " + PlaceOf(s) }), "\n")
+			return strings.Join(say.Each(g.Stack, func(s *linelog.Site) string { return s.Function + " " + PlaceOf(s) }), "\n")
 		}
 	}
 	return ""

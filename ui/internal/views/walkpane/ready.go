@@ -4,7 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"raftviz/cluster"
+	"raftviz/cluster/debuggee/linelog"
+	"raftviz/cluster/explain/exact"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 )
@@ -12,25 +13,25 @@ import (
 // withExactReady replaces the variable that has a Ready by the fields of that Ready, as raft has returned them. step is the one
 // after which the node's loop has that Ready. The fields that a line uses stay in their places, and the empty ones go last. A
 // Ready that the program has changed, or an older one, keeps its recorded value.
-func withExactReady(f *frame.Frame, id view.NodeID, step int, all []cluster.Variable) []cluster.Variable {
+func withExactReady(f *frame.Frame, id view.NodeID, step int, all []linelog.Variable) []linelog.Variable {
 	n := f.Step(step).View.Node(id)
 	if n == nil || n.Ready == nil {
 		return all
 	}
 	received := receivedReady(f, id, step)
-	at := slices.IndexFunc(all, func(v cluster.Variable) bool { return v.IsReady && v.Value == received })
+	at := slices.IndexFunc(all, func(v linelog.Variable) bool { return v.IsReady && v.Value == received })
 	if at < 0 {
 		return all
 	}
 	rd := all[at]
-	var set, empty []cluster.Variable
-	rows := f.ExactReadies.Taken(step, n, n.Ready).Rows(cluster.ExactWithoutRepeats, "")
+	var set, empty []linelog.Variable
+	rows := f.ExactReadies.Taken(step, n, n.Ready).Rows(exact.FoldRepeats, "")
 	for i, row := range rows {
 		if row.Depth > 0 {
 			continue
 		}
-		field := cluster.Variable{Name: rd.Name + "." + row.Label, Value: formatField(f, rows[i:]), IsUsed: rd.IsUsed && !row.IsEmpty()}
-		switch used := slices.IndexFunc(all, func(v cluster.Variable) bool { return v.Name == field.Name }); {
+		field := linelog.Variable{Name: rd.Name + "." + row.Label, Value: formatField(f, rows[i:]), IsUsed: rd.IsUsed && !row.IsEmpty()}
+		switch used := slices.IndexFunc(all, func(v linelog.Variable) bool { return v.Name == field.Name }); {
 		case used >= 0:
 			all[used].Value = field.Value
 		case row.IsEmpty():
@@ -56,7 +57,7 @@ func receivedReady(f *frame.Frame, id view.NodeID, step int) string {
 }
 
 // formatField returns the value of the field that begins with the first row. Each item of a list has a line, and an entry has its gloss.
-func formatField(f *frame.Frame, rows []cluster.ExactRow) string {
+func formatField(f *frame.Frame, rows []exact.Row) string {
 	var text strings.Builder
 	for i, row := range rows {
 		if i > 0 && row.Depth == 0 {

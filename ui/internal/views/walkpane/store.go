@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftviz/cluster"
+	"raftviz/cluster/debuggee/linelog"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -24,7 +24,7 @@ type storeTable struct {
 type storeColumn struct {
 	node view.NodeID
 	// store is nil if the node has no process, or no such map.
-	store *cluster.Map
+	store *linelog.Map
 	// values are those after the step. before has those before it, and is nil if the step has not changed the map.
 	values, before map[string]string
 }
@@ -55,15 +55,15 @@ func storeOf(f *frame.Frame) storeTable {
 	})
 }
 
-func mapsOf(f *frame.Frame, id view.NodeID, step int) []*cluster.Map {
+func mapsOf(f *frame.Frame, id view.NodeID, step int) []*linelog.Map {
 	if log := f.Lines(id); log != nil && log.After(step) != nil {
 		return log.After(step).Maps
 	}
 	return nil
 }
 
-func findMap(all []*cluster.Map, name string) *cluster.Map {
-	if i := slices.IndexFunc(all, func(m *cluster.Map) bool { return m.Name == name }); i >= 0 {
+func findMap(all []*linelog.Map, name string) *linelog.Map {
+	if i := slices.IndexFunc(all, func(m *linelog.Map) bool { return m.Name == name }); i >= 0 {
 		return all[i]
 	}
 	return nil

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftviz/cluster"
+	"raftviz/cluster/debuggee/linelog"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -14,7 +14,7 @@ import (
 )
 
 // format returns a variable with its value. A change has the value before it too.
-func format(f *frame.Frame, v cluster.Variable) []paint.Piece {
+func format(f *frame.Frame, v linelog.Variable) []paint.Piece {
 	name, value := paint.Label(v.Name+" "), paint.Plain(strings.ReplaceAll(v.Value, "\n", " "))
 	if v.IsUsed {
 		name.Style = paint.Strong
@@ -36,7 +36,7 @@ func format(f *frame.Frame, v cluster.Variable) []paint.Piece {
 }
 
 // Changes returns what a line has changed, as one text for its row. It is nil for no change.
-func Changes(f *frame.Frame, changes []cluster.Variable) (ps []paint.Piece) {
+func Changes(f *frame.Frame, changes []linelog.Variable) (ps []paint.Piece) {
 	for _, v := range changes {
 		if v.Value == "" || v.IsReady {
 			continue
@@ -51,7 +51,7 @@ func Changes(f *frame.Frame, changes []cluster.Variable) (ps []paint.Piece) {
 }
 
 // variablesOfWalk returns the variables before the walk's line. Another goroutine than that of the loop can have an older Ready.
-func variablesOfWalk(f *frame.Frame) []cluster.Variable {
+func variablesOfWalk(f *frame.Frame) []linelog.Variable {
 	all, step := f.Walk.Line().Variables(), f.At
 	if !RunsLoop(f, f.Walk.Stack()) {
 		return all
@@ -67,7 +67,7 @@ const minCellWidth = 38
 
 // drawCells draws the first variables in columns, and returns their number. A long one takes several columns. It also takes
 // several rows if the line uses it, or if it has just changed.
-func drawCells(f *frame.Frame, c grid.Canvas, all []cluster.Variable) (count int) {
+func drawCells(f *frame.Frame, c grid.Canvas, all []linelog.Variable) (count int) {
 	const gap, indent = 2, 2
 	cellWidth := c.W() / max(c.W()/minCellWidth, 1)
 	x, y := 0, 0
@@ -117,18 +117,18 @@ func drawVariables(f *frame.Frame, c grid.Canvas) {
 // ListVariables returns all variables of a walk, one in each line.
 func ListVariables(f *frame.Frame) string { return list(f, variablesOfWalk(f)) }
 
-func list(f *frame.Frame, all []cluster.Variable) string {
-	lines := say.Each(all, func(v cluster.Variable) string {
+func list(f *frame.Frame, all []linelog.Variable) string {
+	lines := say.Each(all, func(v linelog.Variable) string {
 		if strings.Contains(v.Value, "\n") { // a list of the exact Ready
 			return v.Name + " = " + v.Value
 		}
 		v.Name += " ="
 		return plain(format(f, v))
 	})
-	if slices.ContainsFunc(all, func(v cluster.Variable) bool { return v.IsOld }) {
+	if slices.ContainsFunc(all, func(v linelog.Variable) bool { return v.IsOld }) {
 		lines = append(lines, "", whyOld(f))
 	}
-	if slices.ContainsFunc(all, func(v cluster.Variable) bool { return strings.Contains(v.Value, "…") }) {
+	if slices.ContainsFunc(all, func(v linelog.Variable) bool { return strings.Contains(v.Value, "…") }) {
 		lines = append(lines, "", f.T("… stands for a part of a value that is too long or too deep to record."))
 	}
 	return strings.Join(lines, "\n")

@@ -4,13 +4,13 @@ import (
 	"strings"
 	"testing"
 
-	"raftviz/cluster"
+	"raftviz/cluster/debuggee/linelog"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 )
 
 func TestAValueSaysWhetherItIsChangedOldOrUnknown(t *testing.T) {
-	all := []cluster.Variable{
+	all := []linelog.Variable{
 		{Name: "index", Value: "5", Before: "4", IsChanged: true}, {Name: "lost"}, {Name: "shared", Value: "{}", IsOld: true}, {Name: "list", Value: "[1, …]"},
 	}
 	got := list(&frame.Frame{}, all)
@@ -26,7 +26,7 @@ func TestAValueSaysWhetherItIsChangedOldOrUnknown(t *testing.T) {
 
 func TestOnlyAUsedOrChangedVariableTakesSeveralRows(t *testing.T) {
 	long := strings.Repeat("word ", 19) + "end"
-	all := []cluster.Variable{
+	all := []linelog.Variable{
 		{Name: "used", Value: long, IsUsed: true}, {Name: "a", Value: "1"}, {Name: "b", Value: "2"}, {Name: "other", Value: long}, {Name: "c", Value: "3"},
 	}
 	g := grid.New(76, 4)

@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"raftviz/cluster"
+	"raftviz/cluster/debuggee/linelog"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/linewalk"
@@ -89,7 +89,7 @@ func CallLabel(call linewalk.Call) string {
 }
 
 // PlaceOf returns a line as the command "breakpoint" takes it: "kvstore.go:99".
-func PlaceOf(s *cluster.Site) string { return fmt.Sprintf("%s:%d", filepath.Base(s.File), s.Line) }
+func PlaceOf(s *linelog.Site) string { return fmt.Sprintf("%s:%d", filepath.Base(s.File), s.Line) }
 
 // WalkKey names the key that begins a walk, nil if the nodes record no lines.
 func WalkKey(f *frame.Frame) []paint.Piece {
