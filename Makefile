@@ -4,7 +4,7 @@
 RELEASE = 90e240a9
 
 # SCREENS are the packages that run a screen.
-SCREENS = ./ui $(addprefix ./ui/internal/,screen teach/lessons teach/class pictures)
+SCREENS = ./ui/screen ./ui/lessons ./ui/pictures ./internal/class
 
 .PHONY: ci quick old-recordings fmt vet lint complexity test test-long race truth compat interop recorder copy-recorder bench bench-upstream bench-recorder soak kill fuzz update untranslated pictures etcd accuracy repairs tidy release windows
 

@@ -13,7 +13,6 @@ import (
 
 	"raftviz/cluster/explore"
 	"raftviz/cluster/say"
-	"raftviz/ui"
 )
 
 // This file makes every subcommand end after a signal, and leave no temporary files.
@@ -80,13 +79,6 @@ func untilConfirmed(ctx context.Context, confirm func() bool) (context.Context, 
 	}))
 	endsItself.Store(true)
 	return ctx, cancel
-}
-
-// runScreen is ui.Run, which ends at a signal with the terminal restored.
-func runScreen(ctx context.Context, o ui.Options) error {
-	endsItself.Store(true)
-	o.Raftexample = raftexampleForHome
-	return ui.Run(ctx, o)
 }
 
 // exiting is locked for good by the goroutine that ends the process.

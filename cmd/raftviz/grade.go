@@ -24,8 +24,8 @@ import (
 	"raftviz/cluster/transcript"
 	"raftviz/internal/gradebook"
 	"raftviz/internal/gradebook/office"
-	"raftviz/ui"
 	"raftviz/ui/lang"
+	"raftviz/ui/screen"
 )
 
 // grading has the values of the flags of raftviz grade.
@@ -268,7 +268,7 @@ func (g *grading) asChild(e exam, file string) error {
 	}
 	marks, err := e.run(file, g.in, g.steps)
 	if err != nil {
-		return &ui.ExitError{Code: transcript.ExitWrong, Err: err}
+		return &screen.ExitError{Code: transcript.ExitWrong, Err: err}
 	}
 	for i := range marks {
 		marks[i].Error = say.UTF8(marks[i].Error)

@@ -10,12 +10,16 @@ import (
 
 	"github.com/charmbracelet/lipgloss"
 	"github.com/charmbracelet/x/term"
+	"github.com/muesli/termenv"
 	"github.com/spf13/cobra"
 
-	"raftviz/ui"
 	"raftviz/ui/config"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
+	"raftviz/ui/screen"
+	"raftviz/ui/screen/cmdrunner"
+	"raftviz/ui/screen/display"
+	"raftviz/ui/screen/rescued"
 )
 
 func newInfo(in lang.Language) *cobra.Command {
@@ -50,10 +54,10 @@ func (l *look) info(to io.Writer) error {
 		{"version", version()},
 		{"configuration", describe(l.path())},
 		{"state", describe(config.StateFile(""))},
-		{"history", describe(ui.HistoryFile())},
-		{"unsaved work", describe(ui.UnsavedDir())},
-		{"crash reports", ui.CrashDir()},
-		{"temporary data", filepath.Join(ui.CrashDir(), "raftviz-…") + ", removed at the end"},
+		{"history", describe(screen.HistoryFile())},
+		{"unsaved work", describe(rescued.Dir())},
+		{"crash reports", cmdrunner.CrashDir},
+		{"temporary data", filepath.Join(cmdrunner.CrashDir, "raftviz-…") + ", removed at the end"},
 		{"theme", l.themeInWords()},
 		{"colours", colours()},
 		{"characters", map[bool]string{true: "ASCII", false: "Unicode"}[l.ASCII]},
@@ -85,7 +89,7 @@ func describe(path string) string {
 func (l *look) themeInWords() string {
 	name := cmp.Or(l.Theme, paint.Auto)
 	switch {
-	case ui.Colourless():
+	case screen.LocalDisplay().Colours == termenv.Ascii:
 		return fmt.Sprintf("%s, drawn as %s, because there are no colours", name, paint.NoColor)
 	case name == paint.Auto:
 		return "auto: dark or light, as the terminal tells the screen"
@@ -96,8 +100,8 @@ func (l *look) themeInWords() string {
 // colours returns the terminal's colour profile.
 func colours() string {
 	name := lipgloss.ColorProfile().Name()
-	if !ui.Colourless() {
-		name = ui.Colours(lipgloss.ColorProfile(), os.Getenv).Name()
+	if screen.LocalDisplay().Colours != termenv.Ascii {
+		name = display.Colours(lipgloss.ColorProfile(), os.Getenv).Name()
 	}
 	if os.Getenv("NO_COLOR") != "" {
 		name += ", because NO_COLOR is set"
@@ -119,7 +123,7 @@ func terminal() string {
 func printKeys(to io.Writer, given map[string][]string) error {
 	var b strings.Builder
 	place := ""
-	for _, a := range ui.ActionsWith(given) {
+	for _, a := range screen.ActionsWith(given) {
 		if a.Fixed {
 			continue
 		}

@@ -10,11 +10,11 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/cmd/raftviz/internal/noquery"
-	"raftviz/ui"
 	"raftviz/ui/config"
 	"raftviz/ui/frame"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
+	"raftviz/ui/screen"
 )
 
 func init() { noquery.RestoreTERM() }
@@ -23,7 +23,7 @@ func init() { noquery.RestoreTERM() }
 type look struct {
 	// file is the flag --config.
 	file string
-	ui.Appearance
+	screen.Appearance
 }
 
 // flags adds the flags that the screen and pictures have.
@@ -54,7 +54,7 @@ func complete(c *cobra.Command, flag string, values []string) {
 // read reads the configuration file and sets the appearance. Flags that the user gives take precedence. A
 // missing file is an error only if --config names it.
 func (l *look) read(c *cobra.Command) (config.Config, error) {
-	file, err := config.Load(l.path(), ui.Actions())
+	file, err := config.Load(l.path(), screen.ActionsWith(nil))
 	if errors.Is(err, fs.ErrNotExist) && l.file == "" {
 		file, err = config.Config{}, nil
 	}

@@ -13,9 +13,11 @@ import (
 	"raftviz/internal/open/diagnose"
 	"raftviz/internal/open/evidence"
 	"raftviz/internal/open/load"
-	"raftviz/ui"
+	"raftviz/internal/open/reportview"
 	"raftviz/ui/frame"
 	"raftviz/ui/lang"
+	"raftviz/ui/pictures"
+	"raftviz/ui/screen"
 )
 
 // opening has the values of the flags of "raftviz open".
@@ -52,7 +54,7 @@ func newOpen(in lang.Language) *cobra.Command {
 				return say.Errorf("open: --fail works only with --report and --json")
 			}
 			wantsPictureOfLab := o.picture != "" && o.repair.lab && o.repair.script == ""
-			if wantsPictureOfLab && ui.CheckTerminal(ui.InsteadOfRecording) != nil { // on a terminal, the lab opens
+			if wantsPictureOfLab && screen.CheckTerminal(screen.InsteadOfRecording) != nil { // on a terminal, the lab opens
 				return say.Errorf("open: --screenshot shows the files, and does not work with --lab")
 			}
 			if !o.repair.lab && !c.Flags().Changed("view") {
@@ -82,7 +84,7 @@ func newOpen(in lang.Language) *cobra.Command {
 func (o *opening) open(ctx context.Context, paths []string) (err error) {
 	onScreen := !o.report && !o.json && !o.fail && o.picture == "" && !o.repair.lab
 	if onScreen {
-		if err := ui.CheckTerminal(ui.InsteadOfRecording); err != nil {
+		if err := screen.CheckTerminal(screen.InsteadOfRecording); err != nil {
 			return err // reading the files can take long, so this comes first
 		}
 	}
@@ -95,9 +97,9 @@ func (o *opening) open(ctx context.Context, paths []string) (err error) {
 	case o.repair.lab:
 		return o.tryRepair(ctx, e)
 	case onScreen:
-		return runScreen(ctx, ui.Options{Appearance: o.Appearance, Recording: ui.NewRecording(e)})
+		return runScreen(ctx, screen.Options{Appearance: o.Appearance, Recording: screen.NewRecording(reportview.Of(e))})
 	case o.picture != "":
-		p := picture{look: o.look, size: o.size, out: o.picture, Picture: ui.Picture{Recording: ui.NewRecording(e)}}
+		p := picture{look: o.look, size: o.size, out: o.picture, Picture: pictures.Picture{Recording: screen.NewRecording(reportview.Of(e))}}
 		p.inputs = paths
 		for _, f := range e.Files { // also those in folders
 			p.inputs = append(p.inputs, f.Path)
@@ -105,13 +107,13 @@ func (o *opening) open(ctx context.Context, paths []string) (err error) {
 		if err := p.readSize(); err != nil {
 			return err
 		}
-		return p.save(ui.Newest)
+		return p.save(pictures.Newest)
 	}
 	r := diagnose.Of(e)
 	if err := o.print(r); err != nil || !o.fail || !r.Failed() {
 		return err
 	}
-	return &ui.ExitError{Code: transcript.ExitUnmet}
+	return &screen.ExitError{Code: transcript.ExitUnmet}
 }
 
 // readFiles reads the files. It shows the progress if this takes long.

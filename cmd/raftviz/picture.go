@@ -13,8 +13,8 @@ import (
 	"raftviz/cluster/disk"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
-	"raftviz/ui"
 	"raftviz/ui/lang"
+	"raftviz/ui/pictures"
 )
 
 // picture has the values of the flags of the commands that draw pictures.
@@ -23,7 +23,7 @@ type picture struct {
 	size, out string
 	// inputs are the files that out must not replace.
 	inputs []string
-	ui.Picture
+	pictures.Picture
 }
 
 // pictureFlags adds the flags that all these commands have. output is the help of --output. If p has a size, it is the
@@ -95,8 +95,8 @@ func newScreenshot(in lang.Language) *cobra.Command {
 		},
 	}
 	p.fileFlags(in, c)
-	numberFlag(c.Flags(), &at, "at", ui.Newest, 0, math.MaxInt32, in.T("show step `STEP` (default: the newest)"))
-	c.Flag("at").DefValue = "0" // so that the help does not show ui.Newest
+	numberFlag(c.Flags(), &at, "at", pictures.Newest, 0, math.MaxInt32, in.T("show step `STEP` (default: the newest)"))
+	c.Flag("at").DefValue = "0" // so that the help does not show pictures.Newest
 	return c
 }
 

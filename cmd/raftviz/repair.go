@@ -19,8 +19,8 @@ import (
 	"raftviz/internal/open/copies"
 	"raftviz/internal/open/datadir"
 	"raftviz/internal/open/evidence"
-	"raftviz/ui"
 	"raftviz/ui/lang"
+	"raftviz/ui/screen"
 )
 
 // repair has the values of the flags of "raftviz open" for a lab.
@@ -71,7 +71,7 @@ func (o *opening) tryRepair(ctx context.Context, e *evidence.Evidence) (err erro
 		return copies.Read(dir, datadir.Options{Values: o.Values, Decoder: o.Decoder})
 	})
 	if o.repair.script == "" {
-		return runScreen(ctx, ui.Options{Appearance: o.Appearance, Session: on})
+		return runScreen(ctx, screen.Options{Appearance: o.Appearance, Session: on})
 	}
 	on.Keep(session.ScriptSteps)
 	defer func() { err = errors.Join(err, on.Close()) }()

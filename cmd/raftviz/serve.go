@@ -13,11 +13,13 @@ import (
 
 	"raftviz/cluster/disk"
 	"raftviz/cluster/say"
+	"raftviz/internal/class"
 	"raftviz/internal/class/sshserver"
 	"raftviz/internal/gradebook"
-	"raftviz/ui"
 	"raftviz/ui/config"
 	"raftviz/ui/lang"
+	"raftviz/ui/lessons"
+	"raftviz/ui/screen"
 	"raftviz/walkthrough"
 )
 
@@ -29,7 +31,7 @@ type serve struct {
 	// hasResumeFlag is set if the teacher has given a value to resume.
 	resume, hasResumeFlag bool
 	// setAside is the class that the teacher has not resumed. It is zero unless its files are kept.
-	setAside ui.SavedClass
+	setAside class.SavedClass
 	// chosenAddress is Address with the port that the system has chosen, "" if Address names a port.
 	chosenAddress string
 }
@@ -129,7 +131,7 @@ func (s *serve) run(ctx context.Context, args []string) error {
 
 // hold serves the class in the way that the flags and the terminal choose.
 func (s *serve) hold(ctx context.Context, server *sshserver.Server, lessons classLessons) error {
-	if lessons.first != nil && !s.homework && ui.CheckTerminal(ui.InsteadOfServe) == nil {
+	if lessons.first != nil && !s.homework && screen.CheckTerminal(screen.InsteadOfServe) == nil {
 		ctx, stop := untilInterrupted(ctx)
 		defer stop()
 		return s.present(ctx, server, lessons)
@@ -174,7 +176,7 @@ func (s *serve) offerHomework(ctx context.Context, server *sshserver.Server, of 
 }
 
 // printWarnings prints the problems of a server without a presenter, until ctx ends.
-func (s *serve) printWarnings(ctx context.Context, hall *ui.Hall) {
+func (s *serve) printWarnings(ctx context.Context, hall *class.Hall) {
 	for warning := range hall.Warnings(ctx) {
 		fmt.Fprintln(os.Stderr, s.Say(warning))
 	}
@@ -222,17 +224,17 @@ func ownAddress() string {
 func (s *serve) present(ctx context.Context, server *sshserver.Server, of classLessons) error {
 	progress, _ := walkthrough.OpenProgress("") // a presentation does not change the speaker's own progress
 	course, lesson := of.course, of.first
-	presents := walkthrough.Present(ui.PresentationFile())
+	presents := walkthrough.Present(lessons.PresentationFile())
 	ctx, stop := context.WithCancel(ctx)
-	lessons := []*walkthrough.Lesson{lesson}
+	offered := []*walkthrough.Lesson{lesson}
 	if course != nil {
-		lessons = course.Lessons
+		offered = course.Lessons
 	}
 	var checking sync.WaitGroup
 	defer checking.Wait()
 	checking.Go(func() {
 		server.Hall.AwaitPresenter(ctx) // the screen clears its status row when it opens the lesson
-		warnOfTasks(ctx, server.Hall, lessons)
+		warnOfTasks(ctx, server.Hall, offered)
 		if warning := s.sharedNamesWarning(); warning != nil && !hasWarning(server.Hall) {
 			server.Hall.Warn(warning)
 		}
@@ -242,16 +244,16 @@ func (s *serve) present(ctx context.Context, server *sshserver.Server, of classL
 		server.Hall.AwaitPresenter(ctx)
 		served <- server.Serve(ctx)
 	}()
-	err := runScreen(ctx, ui.Options{
-		Walk: &ui.Walk{Lesson: lesson, Course: course, Progress: progress, Presents: presents}, Hall: server.Hall, Appearance: s.Appearance,
-	})
+	o := server.Hall.Present(lessons.Walk{Lesson: lesson, Course: course, Progress: progress, Presents: presents})
+	o.Appearance = s.Appearance
+	err := runScreen(ctx, o)
 	stop()
 	return errors.Join(err, <-served, presents.End())
 }
 
 // warnOfTasks tells the presenter about the first lesson with a wrong task. The class can see that screen, so the warning
 // has no part of the task. The hall has one warning, and a problem of the keys or of the hand-ins is more urgent.
-func warnOfTasks(ctx context.Context, hall *ui.Hall, lessons []*walkthrough.Lesson) {
+func warnOfTasks(ctx context.Context, hall *class.Hall, lessons []*walkthrough.Lesson) {
 	for _, l := range lessons {
 		if len(l.CheckTasks(ctx)) > 0 && !hasWarning(hall) {
 			hall.Warn(say.New(`a task is wrong; run "raftviz walk check %s"`, say.Printable(l.File)))
@@ -260,7 +262,7 @@ func warnOfTasks(ctx context.Context, hall *ui.Hall, lessons []*walkthrough.Less
 	}
 }
 
-func hasWarning(hall *ui.Hall) bool {
+func hasWarning(hall *class.Hall) bool {
 	ended, end := context.WithCancel(context.Background())
 	end() // so Warnings has only the current one
 	for range hall.Warnings(ended) {

@@ -7,7 +7,8 @@ import (
 	"time"
 
 	"raftviz/cluster/say"
-	"raftviz/ui"
+	"raftviz/internal/class"
+	"raftviz/ui/screen"
 )
 
 // This file lets a teacher who does not present give a student their place back.
@@ -16,8 +17,8 @@ import (
 const readInterval = 250 * time.Millisecond
 
 // offerPlaces answers the lines that the teacher types, until the process ends.
-func (s *serve) offerPlaces(hall *ui.Hall) {
-	if s.AuthorizedKeys != "" || classesDir() == "" || ui.CheckTerminal(ui.InsteadOfServe) != nil {
+func (s *serve) offerPlaces(hall *class.Hall) {
+	if s.AuthorizedKeys != "" || classesDir() == "" || screen.CheckTerminal(screen.InsteadOfServe) != nil {
 		return
 	}
 	failReadsInBackground()
@@ -34,7 +35,7 @@ func (s *serve) offerPlaces(hall *ui.Hall) {
 }
 
 // answerLines returns when a read fails: in the background, or after ctrl-d.
-func (s *serve) answerLines(hall *ui.Hall) {
+func (s *serve) answerLines(hall *class.Hall) {
 	warned := ""
 	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
 		warned = s.givePlace(hall, say.Narrow(lines.Text()), warned)
@@ -43,7 +44,7 @@ func (s *serve) answerLines(hall *ui.Hall) {
 
 // givePlace gives a place back if the line has two numbers. Otherwise it lists the places. It returns the line if the
 // teacher must repeat it, and else "". warned is its result for the line before.
-func (s *serve) givePlace(hall *ui.Hall, line, warned string) string {
+func (s *serve) givePlace(hall *class.Hall, line, warned string) string {
 	var from, to int
 	if _, err := fmt.Sscanf(line+"\n", "%d %d\n", &from, &to); err == nil {
 		if hall.IsRestored(to) && line != warned {

@@ -11,9 +11,10 @@ import (
 	"time"
 
 	"raftviz/cluster/say"
+	"raftviz/internal/class"
 	"raftviz/internal/class/sshserver"
-	"raftviz/ui"
 	"raftviz/ui/config"
+	"raftviz/ui/screen"
 )
 
 // This file has what raftviz serve asks and says about a saved class: at its start, at ctrl-c, and at its end.
@@ -24,7 +25,7 @@ func classesDir() string { return config.StateFile("classes") }
 // keep makes the server save its class, and resumes a saved one if the teacher wants that.
 func (s *serve) keep(server *sshserver.Server, name string) error {
 	isSaved := false
-	err := server.Keep(classesDir(), name, func(saved ui.SavedClass) (bool, error) {
+	err := server.Keep(classesDir(), name, func(saved class.SavedClass) (bool, error) {
 		isSaved = true
 		return s.decideToResume(saved, server.Hall.DescribeSaved())
 	})
@@ -71,7 +72,7 @@ func (c classLessons) name() string {
 	return c.first.Key()
 }
 
-func (s *serve) decideToResume(saved ui.SavedClass, details []*say.Text) (resumes bool, err error) {
+func (s *serve) decideToResume(saved class.SavedClass, details []*say.Text) (resumes bool, err error) {
 	about := s.F("this class was saved at %s; places of students: %d", saved.Time.Format("2006-01-02 15:04"), saved.Places)
 	if saved.Step > 0 {
 		about += "; " + s.F("step %d", saved.Step)
@@ -110,7 +111,7 @@ func (s *serve) printSetAside() {
 }
 
 // reportEnd prints whether the class is saved. failure is the error of the server, nil for none.
-func (s *serve) reportEnd(hall *ui.Hall, failure error) error {
+func (s *serve) reportEnd(hall *class.Hall, failure error) error {
 	if s.setAside.Aside != "" && hall.Presented() { // the presenter's screen has covered it
 		s.printSetAside()
 	}
@@ -144,10 +145,10 @@ func (s *serve) askToResume() (bool, error) {
 }
 
 // canAsk reports whether somebody can read a question and type the answer.
-func canAsk() bool { return ui.CheckTerminal(ui.InsteadOfServe) == nil && isInForeground() }
+func canAsk() bool { return screen.CheckTerminal(screen.InsteadOfServe) == nil && isInForeground() }
 
 // confirmEnd returns the function that decides whether a ctrl-c ends a server without a presenter.
-func (s *serve) confirmEnd(hall *ui.Hall) func() bool {
+func (s *serve) confirmEnd(hall *class.Hall) func() bool {
 	const answerTime = 10 * time.Second
 	var askedAt time.Time
 	return func() bool {

@@ -20,11 +20,11 @@ import (
 
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
-	"raftviz/ui"
+	"raftviz/internal/class"
 	"raftviz/walkthrough"
 )
 
-const classLesson = "../../ui/testdata/week5.md"
+const classLesson = "../../internal/class/testdata/week5.md"
 
 func TestMarksOfThreeStudentsSurviveAKilledServer(t *testing.T) {
 	labtest.OnlyLong(t)
@@ -115,7 +115,7 @@ func TestOnlyAWrongTaskGivesAWarning(t *testing.T) {
 	t.Parallel()
 	lesson, err := walkthrough.Open(classLesson, nil)
 	stopAt(t, err)
-	hall := ui.NewHall(1)
+	hall := class.NewHall(1)
 	warnOfTasks(t.Context(), hall, []*walkthrough.Lesson{lesson})
 	if hasWarning(hall) {
 		t.Error("a correct lesson has a warning")
@@ -126,7 +126,7 @@ func TestAWrongTaskHidesNoProblemOfTheServer(t *testing.T) {
 	t.Parallel()
 	lesson, err := walkthrough.Open(writeWrongLesson(t, t.TempDir()), nil)
 	stopAt(t, err)
-	hall, problem := ui.NewHall(1), say.New("the disk is full")
+	hall, problem := class.NewHall(1), say.New("the disk is full")
 	hall.Warn(problem)
 	warnOfTasks(t.Context(), hall, []*walkthrough.Lesson{lesson})
 	for shown := range hall.Warnings(t.Context()) {

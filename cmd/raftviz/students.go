@@ -10,10 +10,10 @@ import (
 	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
+	"raftviz/internal/class"
 	"raftviz/internal/class/sshserver"
 	"raftviz/internal/gradebook"
 	"raftviz/internal/gradebook/office"
-	"raftviz/ui"
 )
 
 // maxListBytes is the largest class list. An export with all marks of a thousand students is smaller.
@@ -78,7 +78,7 @@ func readKeys(path string) ([]gradebook.Key, error) {
 		return nil, nil
 	}
 	keys, err := sshserver.ReadKeys(path)
-	return say.Each(keys, func(k ui.GuestKey) gradebook.Key { return gradebook.Key{Fingerprint: k.Fingerprint, Name: k.Name()} }), err
+	return say.Each(keys, func(k class.GuestKey) gradebook.Key { return gradebook.Key{Fingerprint: k.Fingerprint, Name: k.Name()} }), err
 }
 
 // The content of a list decides its format, because platforms also call text ".xls".

@@ -17,9 +17,11 @@ import (
 	"raftviz/cluster/script"
 	"raftviz/cluster/transcript"
 	"raftviz/internal/draft"
-	"raftviz/ui"
 	"raftviz/ui/lang"
+	"raftviz/ui/lessons"
 	"raftviz/ui/lessons/lessonview"
+	"raftviz/ui/pictures"
+	"raftviz/ui/screen"
 	"raftviz/walkthrough"
 )
 
@@ -61,11 +63,11 @@ func newWalk(in lang.Language) *cobra.Command {
 				return say.Errorf("walk: --notes cannot be used with a lesson or with --present; it follows the lesson that another terminal presents")
 			case w.notes:
 				endsItself.Store(true)
-				return ui.RunNotes(c.Context(), ui.PresentationFile(), w.Appearance)
+				return screen.RunNotes(c.Context(), lessons.PresentationFile(), w.Appearance)
 			case len(args) == 0 && w.present:
 				return say.Errorf("walk: --present needs a lesson: raftviz walk --present NAME|FILE|DIR; \"raftviz walk\" lists the course")
-			case len(args) == 0 && ui.CheckTerminal(ui.InsteadOfLab) == nil:
-				return runScreen(c.Context(), ui.Options{Course: true, Appearance: w.Appearance})
+			case len(args) == 0 && screen.CheckTerminal(screen.InsteadOfLab) == nil:
+				return runScreen(c.Context(), screen.Options{Course: true, Appearance: w.Appearance})
 			case len(args) == 0:
 				return listLessons(w.Language)
 			case args[0] == "-":
@@ -86,7 +88,7 @@ func newWalk(in lang.Language) *cobra.Command {
 
 // open shows a lesson.
 func (w *walk) open(c *cobra.Command, name string) (err error) {
-	file := ui.ProgressFile()
+	file := screen.ProgressFile()
 	if w.present {
 		file = "" // a presentation does not change the speaker's own progress
 	}
@@ -98,18 +100,20 @@ func (w *walk) open(c *cobra.Command, name string) (err error) {
 	if w.task && lesson.Tasks() == nil {
 		return say.Errorf("walk: %s has no task; raftviz walk lists the tasks of the course", lesson.Name)
 	}
-	o := ui.Walk{Lesson: lesson, Course: course, Progress: progress, Again: w.again, AtTask: w.task}
+	o := lessons.Walk{Lesson: lesson, Course: course, Progress: progress, Again: w.again, AtTask: w.task}
 	if w.present {
-		o.Presents = walkthrough.Present(ui.PresentationFile())
+		o.Presents = walkthrough.Present(lessons.PresentationFile())
 		defer func() { err = errors.Join(err, o.Presents.End()) }()
 	}
-	return errors.Join(runScreen(c.Context(), ui.Options{Walk: &o, Appearance: w.Appearance}), notSaved)
+	shown := lessons.Show(o)
+	shown.Appearance = w.Appearance
+	return errors.Join(runScreen(c.Context(), shown), notSaved)
 }
 
 // listLessons prints the lessons of the course, with the user's progress below the title.
 func listLessons(in lang.Language) error {
 	c := walkthrough.Own(in.Code())
-	progress, err := walkthrough.OpenProgress(ui.ProgressFile())
+	progress, err := walkthrough.OpenProgress(screen.ProgressFile())
 	for _, group := range walkthrough.Groups {
 		fmt.Println(in.Say(group.Title))
 		for _, name := range group.Names {
@@ -131,7 +135,7 @@ func printLesson(in lang.Language, l *walkthrough.Lesson, progress *walkthrough.
 	if len(l.Needs) > 0 {
 		fmt.Println(strings.Repeat(" ", ansi.StringWidth(head)) + in.F("needs %s", strings.Join(l.Needs, ", ")))
 	}
-	if text := ui.ProgressText(l, progress); text != "" {
+	if text := lessons.ProgressText(l, progress); text != "" {
 		fmt.Println(strings.Repeat(" ", ansi.StringWidth(head)) + text)
 	}
 	for _, step := range l.Tasks() {
@@ -182,13 +186,13 @@ func checkLessons(ctx context.Context, paths []string) error {
 			right, err := l.Answers(ctx)
 			var ofPictures []error
 			if err == nil {
-				ofPictures, err = ui.CheckPictures(l)
+				ofPictures, err = pictures.Check(l)
 			}
 			switch {
 			case ctx.Err() != nil && len(wrong) == 0:
 				return ctx.Err()
 			case ctx.Err() != nil:
-				return &ui.ExitError{Code: transcript.ExitInterrupted, Err: errors.Join(wrong...)}
+				return &screen.ExitError{Code: transcript.ExitInterrupted, Err: errors.Join(wrong...)}
 			case err != nil:
 				wrong = append(wrong, err)
 			default:
@@ -201,7 +205,7 @@ func checkLessons(ctx context.Context, paths []string) error {
 		}
 	}
 	if unreadable != nil { // it determines the exit status, also if an expectation failed
-		return &ui.ExitError{Code: transcript.ExitStatus(unreadable), Err: errors.Join(wrong...)}
+		return &screen.ExitError{Code: transcript.ExitStatus(unreadable), Err: errors.Join(wrong...)}
 	}
 	return errors.Join(wrong...)
 }

@@ -10,7 +10,7 @@ import (
 
 // This file keeps the meaning of the hall's numbers of steps and options when a lesson has been edited.
 
-// SetLessons tells the hall the teacher's lessons.
+// SetLessons names the teacher's lessons. Call it before Keep, so that DescribeSaved can compare them with the saved ones.
 func (h *Hall) SetLessons(all []*walkthrough.Lesson) {
 	h.lessons = all
 	for _, l := range all {

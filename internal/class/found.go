@@ -96,7 +96,8 @@ func (c foundClass) summarize() SavedClass {
 	return saved
 }
 
-// DescribeSaved returns the places of the class that Keep asks about, and then the warnings.
+// DescribeSaved returns a line for each saved place, and for each damaged file or changed lesson. Only the function that
+// Keep calls may call it.
 func (h *Hall) DescribeSaved() (lines []*say.Text) {
 	var warnings []*say.Text
 	for _, p := range h.found.places {

@@ -29,7 +29,7 @@ func openTaskClass(t *testing.T, edits ...string) taskClass {
 // openPresentedTaskClass is openTaskClass with a presentation, which has the keys of a remote control.
 func openPresentedTaskClass(t *testing.T, p *walkthrough.Presentation, edits ...string) taskClass {
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
-	text, _ := os.ReadFile("../../ui/testdata/week5.md")
+	text, _ := os.ReadFile("testdata/week5.md")
 	lesson, err := walkthrough.Parse("week5.md", strings.NewReplacer(edits...).Replace(string(text)))
 	if err != nil {
 		t.Fatal(err)

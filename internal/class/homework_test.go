@@ -11,7 +11,7 @@ import (
 
 // openHomework returns a student of a hall without a presenter, which offers testdata/week5.md under a name.
 func openHomework(t *testing.T, name string, edits ...string) (c taskClass, folder string) {
-	text, _ := os.ReadFile("../../ui/testdata/week5.md")
+	text, _ := os.ReadFile("testdata/week5.md")
 	lesson, err := walkthrough.Parse(name+".md", strings.NewReplacer(edits...).Replace(string(text)))
 	if err != nil {
 		t.Fatal(err)

@@ -8,7 +8,8 @@ import (
 
 // This file frees the clusters of a guest whom the guard of the heap has stopped.
 
-// GuardMemory keeps the live heap of the process below a limit, until ctx ends.
+// GuardMemory keeps the live heap of the process below a limit, until ctx ends. If the heap passes it, the guests who have
+// allocated most lose their clusters.
 func (h *Hall) GuardMemory(ctx context.Context, limitBytes int64) {
 	h.memory.SetLimit(limitBytes)
 	h.memory.Run(ctx)

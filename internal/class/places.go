@@ -170,7 +170,8 @@ func (h *Hall) IsRestored(student int) bool {
 // giveTime is how long GivePlace waits for the screens of a guest.
 const giveTime = 10 * time.Second
 
-// GivePlace gives the saved place of one student to another one. ui.Hall.GivePlace describes it.
+// GivePlace gives the saved place of a student who is not connected to one who is. Both are numbers of students without a
+// key. The places are merged, and the receiver's answers and votes win. The secret of the given place then leads nowhere.
 func (h *Hall) GivePlace(from, to int) error {
 	receivers := h.selectPlaces(func(p place) bool { return p.number == to && p.isConnected() })
 	if len(receivers) == 0 {

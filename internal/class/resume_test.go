@@ -45,7 +45,7 @@ type seated struct {
 }
 
 func week5(t *testing.T, edits ...string) *walkthrough.Lesson {
-	text, _ := os.ReadFile("../../ui/testdata/week5.md")
+	text, _ := os.ReadFile("testdata/week5.md")
 	lesson, err := walkthrough.Parse("week5.md", strings.NewReplacer(edits...).Replace(string(text)))
 	if err != nil {
 		t.Fatal(err)

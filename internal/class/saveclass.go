@@ -11,6 +11,7 @@ import (
 	"raftviz/internal/class/classfile"
 	"raftviz/ui/lessons"
 	"raftviz/ui/lessons/lessonstate"
+	"raftviz/ui/screen"
 	"raftviz/walkthrough"
 )
 
@@ -26,15 +27,22 @@ type position struct {
 	Click int
 }
 
-// SavedClass describes a class that can be resumed. ui.SavedClass describes its fields.
+// SavedClass describes a class that can be resumed.
 type SavedClass struct {
-	Time          time.Time
-	Places, Step  int
+	// Time is that of its last change.
+	Time time.Time
+	// Places is the number of its guests. Step is the presenter's step, from 1, and 0 without a presenter.
+	Places, Step int
+	// Folder is the path of its files. They move to Aside if it has places and is not resumed.
 	Folder, Aside string
-	IsDamaged     bool
+	// IsDamaged is set if its code and its step cannot be read.
+	IsDamaged bool
 }
 
-// Keep makes the hall save the class in a folder. ui.Hall.Keep describes it.
+// Keep makes the hall save its class in the folder dir. Call it before NewSeat and Run, and then call SaveChanges.
+//
+// If dir has a class, resumes decides whether the hall goes on with it. code is the code of a new class, "" for none. Keep
+// returns the code that guests need.
 func (h *Hall) Keep(dir, code string, resumes func(SavedClass) (bool, error)) (_ string, err error) {
 	folder := classfile.Folder(dir)
 	folder.RemoveTemporary()
@@ -106,6 +114,13 @@ func (h *Hall) setAside(file classfile.File, why error) error {
 	}
 	h.Warn(say.New("a file of the class is not used: %s; it is kept as %s", say.OfError(why), say.Printable(path)))
 	return nil
+}
+
+// Present returns the options for the presenter's screen.
+func (h *Hall) Present(w lessons.Walk) screen.Options {
+	o := lessons.Show(h.ResumeLesson(w))
+	o.Role = Presenter(h)
+	return o
 }
 
 // ResumeLesson returns the lesson with which the presenter begins: that of w, or the one at which the class was saved.

@@ -21,14 +21,18 @@ import (
 
 // This file runs the program of a guest, and connects it to their terminal.
 
-// Terminal is the terminal of a guest. ui.Terminal describes its fields.
+// Terminal is the terminal of a guest.
 type Terminal struct {
-	Keys          io.Reader
-	Screen        io.Writer
+	// Keys has the keys that the user presses. Screen gets the output.
+	Keys   io.Reader
+	Screen io.Writer
+	// Width and Height are its size in cells.
 	Width, Height int
-	Colours       termenv.Profile
-	Light         bool
-	Name          string
+	// Colours are the colours that it has. Light is set if its background is light. The terminal's own reply replaces that.
+	Colours termenv.Profile
+	Light   bool
+	// Name is its value of TERM, "" if that is unknown.
+	Name string
 }
 
 func (t Terminal) display() display.Display {
@@ -53,18 +57,23 @@ type Seat struct {
 // processor.
 const guestFrames = 30
 
-// Return says how a guest comes back. ui.Return describes its fields.
+// Return says how a guest comes back.
 type Return struct {
+	// Command brings the guest back to their screens if the connection breaks.
 	Command string
-	Older   bool
-	Place   string
-	Gone    bool
+	// Older is set if somebody from the same address has other screens without a connection.
+	Older bool
+	// Place is the secret name under which a hall saves the guest's place: see Hall.Keep. With "", it is not saved.
+	Place string
+	// Gone is set if the guest has asked for a place that does not exist. Their screen says so.
+	Gone bool
 }
 
-// GuestKey is the SSH key that a guest has proved. ui.GuestKey describes its fields.
+// GuestKey is the SSH key that a guest has proved. The zero value is no key.
 type GuestKey struct {
 	Fingerprint string
-	Name        func() string
+	// Name returns the name that the teacher gives the key now, "" for none. Any goroutine may call it.
+	Name func() string
 }
 
 // NewSeat starts the screens of a guest, whose hand-ins belong to key unless that is zero. The guest begins with the

@@ -93,7 +93,7 @@ func (h *Hall) awaitLastSave() (ended func()) {
 	}
 }
 
-// CheckSaved returns an error if a change of the class could not be saved. ui.Hall.CheckSaved describes it.
+// CheckSaved returns an error if a change of the class is not saved. It says since when.
 func (h *Hall) CheckSaved() error {
 	h.mu.Lock()
 	defer h.mu.Unlock()

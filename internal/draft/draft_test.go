@@ -11,8 +11,8 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
-	"raftviz/ui"
 	"raftviz/ui/lang"
+	"raftviz/ui/pictures"
 	"raftviz/walkthrough"
 )
 
@@ -34,7 +34,7 @@ func draftOf(t *testing.T, in lang.Language, s *script.Script) *walkthrough.Less
 		t.Fatal(err, warning)
 	}
 	l, _ := walkthrough.Parse("demo.md", text)
-	if warnings, err := ui.CheckPictures(l); err != nil || warnings != nil {
+	if warnings, err := pictures.Check(l); err != nil || warnings != nil {
 		t.Errorf("%v, %v:\n%s", err, warnings, text)
 	}
 	return l

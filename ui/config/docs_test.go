@@ -8,9 +8,9 @@ import (
 	"testing"
 	"text/template"
 
-	"raftviz/ui"
 	"raftviz/ui/config"
 	"raftviz/ui/paint"
+	"raftviz/ui/screen"
 )
 
 var update = flag.Bool("update", false, "rewrite docs/config.md")
@@ -29,7 +29,7 @@ type place struct {
 // places returns the actions whose keys can be changed.
 func places() []place {
 	var ps []place
-	for _, a := range ui.Actions() {
+	for _, a := range screen.ActionsWith(nil) {
 		if a.Fixed {
 			continue
 		}
@@ -74,14 +74,14 @@ func TestDocsMatchTheTables(t *testing.T) {
 func TestTheExampleHasTheDefaults(t *testing.T) {
 	_, example, _ := strings.Cut(string(docsPage(t)), "```toml\n")
 	example, _, _ = strings.Cut(example, "```")
-	c, err := config.Parse("docs/config.md", []byte(example), ui.Actions())
+	c, err := config.Parse("docs/config.md", []byte(example), screen.ActionsWith(nil))
 	if err != nil {
 		t.Fatal(err)
 	}
 	if c.Theme != paint.Auto || c.Nodes != 3 || c.Speed != 1 || c.NoMouse || !c.SeedSet {
 		t.Errorf("the settings in the example are %+v, want the defaults", c)
 	}
-	for _, a := range ui.Actions() {
+	for _, a := range screen.ActionsWith(nil) {
 		if got := c.Keys[a.Name]; !a.Fixed && strings.Join(got, " ") != strings.Join(a.Keys, " ") {
 			t.Errorf("in the example %s has the keys %q, want %q", a.Name, got, a.Keys)
 		}
@@ -90,7 +90,7 @@ func TestTheExampleHasTheDefaults(t *testing.T) {
 
 func TestActionsHaveUniqueNames(t *testing.T) {
 	seen := map[string]bool{}
-	for _, a := range ui.Actions() {
+	for _, a := range screen.ActionsWith(nil) {
 		if seen[a.Name] || strings.Trim(a.Name, "abcdefghijklmnopqrstuvwxyz-0123456789") != "" || a.Does == "" {
 			t.Errorf("%q (%s) is not a valid name, is the name of two actions, or has no description", a.Name, a.Does)
 		}

@@ -22,8 +22,6 @@ import (
 	"raftviz/walkthrough"
 )
 
-func TestMain(m *testing.M) { screentest.Run(m) }
-
 const small = screentest.SmallLesson
 
 // smallLesson returns the lesson small, and a progress that no file keeps.

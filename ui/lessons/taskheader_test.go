@@ -108,7 +108,7 @@ func TestSaveInATaskNamesTheTaskAndTheHelp(t *testing.T) {
 
 func TestAFileWithTheLessonsSolutionSaysSo(t *testing.T) {
 	t.Parallel()
-	week5, _ := os.ReadFile("../testdata/week5.md")
+	week5, _ := os.ReadFile("../../internal/class/testdata/week5.md")
 	secondTask := "## Again\n```task\nMake n3 the leader.\nstudent faults=0\nexpect leader == 3\nsolution:\ncampaign 3\nsettle\n```\n"
 	chained := withTask[:strings.Index(withTask, "## Afterwards")] + secondTask
 	cases := map[string]struct {

@@ -19,14 +19,22 @@ import (
 	"raftviz/ui/screen/player"
 )
 
-// Live is a live cluster, which makes steps by the wall clock. ui.Live describes its fields.
+// Live is a live cluster, which makes steps by the wall clock.
 type Live struct {
-	Session       *session.Session
-	About         string
-	Address       func(view.NodeID) string
+	// Session runs the commands. About describes the cluster: "3 nodes on 127.0.0.1".
+	Session *session.Session
+	About   string
+	// Address returns the address of a member, "" if it is unknown. It is nil if the members have
+	// no addresses.
+	Address func(view.NodeID) string
+	// Hint and Warning are one line each, or "". The first status row shows the warning. Without
+	// a warning, it shows the hint.
 	Hint, Warning string
-	Warnings      <-chan *say.Text
-	APIAddress    func(view.NodeID) string
+	// Warnings has later warnings for the status row. It can be nil.
+	Warnings <-chan *say.Text
+	// APIAddress returns the address of a member's REST API, "" for none. The screen uses it in the curl command that it
+	// shows. The function can be nil.
+	APIAddress func(view.NodeID) string
 }
 
 // liveMode shows a live cluster.

@@ -47,6 +47,14 @@ func (e *ExitError) In(p say.Printer) string {
 
 func (e *ExitError) Unwrap() error { return e.Err }
 
+// What to do without a terminal that can show the screen.
+const (
+	InsteadOfLab       say.Word = "; `raftviz run` runs a script without a screen"
+	InsteadOfServe     say.Word = "; `raftviz serve` without a lesson needs none"
+	InsteadOfLive      say.Word = "; --headless runs without a screen"
+	InsteadOfRecording say.Word = "; --report prints what went wrong without a screen"
+)
+
 // CheckTerminal returns an *ExitError if the program has no terminal that can show the screen. The
 // error ends with a way to work without a screen.
 func CheckTerminal(instead say.Word) error {
@@ -61,8 +69,19 @@ func CheckTerminal(instead say.Word) error {
 	return nil
 }
 
-// Run shows the screen on the terminal until the user quits. It always restores the terminal.
+// Run shows the screen on the terminal until the user quits. It always restores the terminal. The error can be an
+// *ExitError: with status 2 for wrong options or without a terminal, 70 after a bug, and 128+n after signal n.
 func Run(ctx context.Context, o Options) error {
+	instead := InsteadOfLab
+	switch {
+	case o.Live != nil:
+		instead = InsteadOfLive
+	case o.Recording != nil:
+		instead = InsteadOfRecording
+	}
+	if err := CheckTerminal(instead); err != nil {
+		return err
+	}
 	m, err := o.Open()
 	if err != nil {
 		return err
@@ -74,6 +93,9 @@ func Run(ctx context.Context, o Options) error {
 // RunNotes shows the speaker's notes until the user quits. path is the file to which the
 // presentation writes its position.
 func RunNotes(ctx context.Context, path string, a Appearance) error {
+	if err := CheckTerminal(InsteadOfLab); err != nil {
+		return err
+	}
 	a.display = new(LocalDisplay())
 	n := speakernotes.New(path, a.Language, speakernotes.Look{Display: a.display, Theme: a.Theme, UsesASCII: a.usesASCII}, clampSize)
 	local := terminput.Local{Keys: os.Stdin, Screen: os.Stdout, AsksBackground: a.display.NeedsBackground(a.Theme)}

@@ -10,10 +10,12 @@ import (
 // This file starts etcd's raftexample from the home screen. The item of that menu is the only way here: it has no line, so no
 // script, link or lesson can name it.
 
-// Raftexample builds etcd's raftexample. Only the command line has one: see ui.Raftexample.
+// Raftexample builds etcd's raftexample, when the user at this machine chooses it on the home screen.
 type Raftexample struct {
+	// NeedsDownload reports whether Build would download something. The screen then asks first.
 	NeedsDownload func(context.Context) bool
-	Build         func(context.Context) (*session.Session, error)
+	// Build returns a session without a cluster. Its processes and files end with the context.
+	Build func(context.Context) (*session.Session, error)
 }
 
 // startExampleLine stands in the status row during the build. It is no command.

@@ -23,7 +23,8 @@ import (
 
 	"raftviz/cluster/disk"
 	"raftviz/cluster/labtest"
-	"raftviz/ui"
+	"raftviz/ui/lessons"
+	"raftviz/ui/screen"
 	"raftviz/walkthrough"
 )
 
@@ -71,9 +72,11 @@ func present(dir string) error {
 		s.Hall.AwaitPresenter(ctx)
 		served <- s.Serve(ctx)
 	}()
-	err = ui.Run(ctx, ui.Options{Hall: s.Hall, Walk: &ui.Walk{
+	o := s.Hall.Present(lessons.Walk{
 		Lesson: course.Find("election"), Course: course, Progress: progress, Presents: walkthrough.Present(filepath.Join(dir, "notes")),
-	}})
+	})
+	o.Lessons, o.StartsWithRing = lessons.Course(), true
+	err = screen.Run(ctx, o)
 	stop()
 	return errors.Join(err, <-served, goleak.Find(goleak.IgnoreTopFunction("os/signal.loop")))
 }

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"path/filepath"
 
-	"raftviz/ui"
+	"raftviz/internal/class"
 )
 
 // This file lets a class survive its server.
@@ -14,7 +14,7 @@ import (
 //
 // A class is the same as a saved one if it has the same name, address, file of keys and folder for hand-ins. resumes then
 // decides whether it goes on, with its code and its places. An error of resumes leaves the saved class as it is.
-func (s *Server) Keep(dir, name string, resumes func(ui.SavedClass) (bool, error)) (err error) {
+func (s *Server) Keep(dir, name string, resumes func(class.SavedClass) (bool, error)) (err error) {
 	if s.keys != nil {
 		for _, key := range s.keys.current() {
 			s.Hall.ExpectKey(owner{key: string(key.Marshal())}.String(), s.keys.guestKey(key))

@@ -11,7 +11,7 @@ import (
 
 	"golang.org/x/crypto/ssh"
 
-	"raftviz/ui"
+	"raftviz/internal/class"
 )
 
 // serveKept starts a server that keeps its class in dir. Without an address, it chooses a port.
@@ -20,7 +20,7 @@ func serveKept(t *testing.T, dir string, o Options, resumes bool) (s *Server, st
 	o.Address, o.HostKey = cmp.Or(o.Address, "127.0.0.1:0"), filepath.Join(dir, "key")
 	s, err := New(o)
 	if err == nil {
-		err = s.Keep(filepath.Join(dir, "classes"), "", func(ui.SavedClass) (bool, error) { return resumes, nil })
+		err = s.Keep(filepath.Join(dir, "classes"), "", func(class.SavedClass) (bool, error) { return resumes, nil })
 	}
 	if err != nil {
 		t.Fatal(err)

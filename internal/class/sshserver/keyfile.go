@@ -14,7 +14,7 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
-	"raftviz/ui"
+	"raftviz/internal/class"
 )
 
 // keyCheckTime is the time between two looks at the file while nobody logs in.
@@ -46,13 +46,13 @@ func openKeys(path string, warn func(*say.Text)) (*keyFile, error) {
 
 // ReadKeys returns the keys in a file for Options.AuthorizedKeys, each with the name on its line. It refuses the same
 // files as New.
-func ReadKeys(path string) ([]ui.GuestKey, error) {
+func ReadKeys(path string) ([]class.GuestKey, error) {
 	f, err := openKeys(path, nil)
 	if err != nil {
 		return nil, err
 	}
-	return say.Each(f.keys, func(k *namedKey) ui.GuestKey {
-		return ui.GuestKey{Fingerprint: gossh.FingerprintSHA256(k), Name: func() string { return k.name }}
+	return say.Each(f.keys, func(k *namedKey) class.GuestKey {
+		return class.GuestKey{Fingerprint: gossh.FingerprintSHA256(k), Name: func() string { return k.name }}
 	}), nil
 }
 
@@ -119,8 +119,8 @@ func (f *keyFile) allows(_ ssh.Context, key ssh.PublicKey) bool {
 }
 
 // guestKey returns a key that a user has proved. Its name follows the file.
-func (f *keyFile) guestKey(key ssh.PublicKey) ui.GuestKey {
-	return ui.GuestKey{Fingerprint: gossh.FingerprintSHA256(key), Name: func() string {
+func (f *keyFile) guestKey(key ssh.PublicKey) class.GuestKey {
+	return class.GuestKey{Fingerprint: gossh.FingerprintSHA256(key), Name: func() string {
 		f.mu.Lock()
 		defer f.mu.Unlock()
 		for _, k := range f.keys {

@@ -24,8 +24,10 @@ import (
 	"raftviz/cluster/disk"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
-	"raftviz/ui"
+	"raftviz/internal/class"
 	"raftviz/ui/lang"
+	"raftviz/ui/screen"
+	"raftviz/ui/screen/display"
 )
 
 // Options say who may come in.
@@ -71,7 +73,7 @@ type Server struct {
 	// because they need a key.
 	Code string
 	// Hall has the users. The presenter's screen needs it.
-	Hall     *ui.Hall
+	Hall     *class.Hall
 	listener net.Listener
 	ssh      *ssh.Server
 	lobby    *lobby
@@ -90,7 +92,7 @@ type Server struct {
 
 // place is the place of a user.
 type place struct {
-	seat *ui.Seat
+	seat *class.Seat
 	// host is the address from which the user came first.
 	host string
 	// idle ends the place when it fires.
@@ -101,7 +103,7 @@ type place struct {
 func New(o Options) (*Server, error) {
 	o.Users, o.Idle = cmp.Or(o.Users, defaultUsers), cmp.Or(o.Idle, defaultIdle)
 	o.MemoryMiB = cmp.Or(o.MemoryMiB, DefaultMemoryMiB)
-	s := &Server{Options: o, places: map[owner]*place{}, lobby: newLobby(o.Users), Hall: ui.NewHall(max(runtime.GOMAXPROCS(0)-1, 1))}
+	s := &Server{Options: o, places: map[owner]*place{}, lobby: newLobby(o.Users), Hall: class.NewHall(max(runtime.GOMAXPROCS(0)-1, 1))}
 	options := []ssh.Option{
 		ssh.WrapConn(s.lobby.accept),
 		wish.WithBannerHandler(s.welcome),
@@ -276,7 +278,7 @@ func whyEnded(in lang.Language, err error) string {
 }
 
 // place returns the place of the user, a new one if they have none. It also adds the session to s.sessions.
-func (s *Server) place(on ssh.Session, in lang.Language, t ui.Terminal) (*place, error) {
+func (s *Server) place(on ssh.Session, in lang.Language, t class.Terminal) (*place, error) {
 	user := ownerOf(on)
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -290,14 +292,14 @@ func (s *Server) place(on ssh.Session, in lang.Language, t ui.Terminal) (*place,
 	case len(s.places) >= s.Users:
 		return nil, say.Errorf("there are %d users, and no more places; try again later", s.Users)
 	}
-	back := ui.Return{Command: returnCommand(on), Older: s.left(on.RemoteAddr()), Gone: loginOf(on.Context()).isGone}
-	var key ui.GuestKey
+	back := class.Return{Command: returnCommand(on), Older: s.left(on.RemoteAddr()), Gone: loginOf(on.Context()).isGone}
+	var key class.GuestKey
 	if on.PublicKey() != nil {
 		key = s.keys.guestKey(on.PublicKey())
-		back = ui.Return{Command: returnCommand(on)}
+		back = class.Return{Command: returnCommand(on)}
 	}
 	back.Place = user.String()
-	seat, err := s.Hall.NewSeat(key, ui.Appearance{Language: in}, t, back)
+	seat, err := s.Hall.NewSeat(key, screen.Appearance{Language: in, StartsWithRing: true}, t, back)
 	if err != nil {
 		return nil, err
 	}
@@ -345,8 +347,8 @@ func (v variables) Getenv(name string) string {
 }
 
 // terminal describes the terminal of a session.
-func terminal(on ssh.Session, pty ssh.Pty) ui.Terminal {
+func terminal(on ssh.Session, pty ssh.Pty) class.Terminal {
 	env := variables(on.Environ())
-	colours := ui.Colours(termenv.NewOutput(on, termenv.WithEnvironment(env), termenv.WithUnsafe()).EnvColorProfile(), env.Getenv)
-	return ui.Terminal{Keys: on, Screen: on, Width: pty.Window.Width, Height: pty.Window.Height, Colours: colours, Name: pty.Term}
+	colours := display.Colours(termenv.NewOutput(on, termenv.WithEnvironment(env), termenv.WithUnsafe()).EnvColorProfile(), env.Getenv)
+	return class.Terminal{Keys: on, Screen: on, Width: pty.Window.Width, Height: pty.Window.Height, Colours: colours, Name: pty.Term}
 }

@@ -6,15 +6,21 @@ import (
 	"os"
 	"runtime/debug"
 
-	"raftviz/ui"
+	"raftviz/internal/open/reportview"
 	"raftviz/ui/lang"
+	"raftviz/ui/lessons"
+	"raftviz/ui/screen"
 )
 
 func main() {
 	// The garbage collector shares the only thread, so it runs rarely while there is room.
 	debug.SetGCPercent(400)
 	debug.SetMemoryLimit(1 << 30)
-	if err := ui.RunPage(ui.Appearance{Language: lang.Of(os.Args[1]), PageURL: os.Args[2]}); err != nil {
+	o := screen.Options{
+		Home: true, Lessons: lessons.Course(), Features: screen.Features{OpenFiles: reportview.Open},
+		Appearance: screen.Appearance{Language: lang.Of(os.Args[1]), PageURL: os.Args[2], StartsWithRing: true},
+	}
+	if err := screen.RunPage(o); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 	}
 }

@@ -1,6 +1,6 @@
 //go:build unix
 
-package ui
+package lessons
 
 import (
 	"context"
@@ -11,17 +11,20 @@ import (
 	"syscall"
 	"testing"
 
+	"raftviz/ui/screen"
 	"raftviz/ui/screen/screentest"
 	"raftviz/walkthrough"
 )
 
 func TestMain(m *testing.M) {
 	screentest.Main(m, map[string]func() error{
-		"raftviz": func() error { return Run(context.Background(), Options{Seed: 1, SeedSet: true}) },
+		"raftviz": func() error { return screen.Run(context.Background(), screen.Options{Seed: 1, SeedSet: true}) },
 		"lesson":  runLesson,
-		"notes":   func() error { return RunNotes(context.Background(), "/nonexistent/presented.toml", Appearance{}) },
+		"notes": func() error {
+			return screen.RunNotes(context.Background(), "/nonexistent/presented.toml", screen.Appearance{})
+		},
 	}, func(err error) int {
-		if exit, ok := errors.AsType[*ExitError](err); ok {
+		if exit, ok := errors.AsType[*screen.ExitError](err); ok {
 			return exit.Code
 		}
 		return 1
@@ -42,7 +45,9 @@ func runLesson() error {
 	if err != nil {
 		return err
 	}
-	return Run(context.Background(), Options{Walk: &Walk{Lesson: c.Lessons[0], Course: c, Progress: p, Again: true}})
+	o := Show(Walk{Lesson: c.Lessons[0], Course: c, Progress: p, Again: true})
+	o.Lessons, o.StartsWithRing = Course(), true
+	return screen.Run(context.Background(), o)
 }
 
 // toTheEnd has the keys from the beginning of the lesson to its end. The first one only asks for an answer, and

@@ -1,0 +1,11 @@
+//go:build !unix
+
+package lessons
+
+import (
+	"testing"
+
+	"raftviz/ui/screen/screentest"
+)
+
+func TestMain(m *testing.M) { screentest.Run(m) }
