@@ -15,27 +15,5 @@
 // that raft receives proposals and messages meanwhile. Messages and answers leave the process only after the step that
 // caused them is recorded.
 //
-// README.md in this folder has a line for each package below it, and says which are meant for other programs.
-//
-// # The files
-//
-// The core is in these files. Begin with the first row.
-//
-//	the Lab and its steps  lab.go nodes.go schedule.go record.go settings.go mode.go
-//	Readies                readies.go nextready.go lanes.go behaviour.go raftexample.go
-//	the network            messages.go links.go resends.go
-//	clients                clients.go http.go compare.go
-//	members                members.go versions.go given.go
-//	crashes and restarts   crashes.go restarts.go keptstore.go files.go
-//	slow nodes             stalls.go clocks.go slowdisks.go snapshots.go
-//	checks                 check.go breaches.go caveats.go
-//	names for the screen   notation.go readylist.go causes.go exact.go
-//
-// The other files serve one feature each:
-//
-//	live clusters          live.go wire.go batch.go backlog.go ask.go rest.go
-//	their other processes  remotefeed.go matcher.go unobserved.go
-//	a user's program       processes*.go
-//	open, and repairs      recording.go restore.go copies.go fromcopies.go repairs.go etcd.go
-//	old names              deprecated.go
+// Begin with lab.go and schedule.go. The files live_*, debug_* and open_* serve one optional feature each.
 package cluster

@@ -11,7 +11,7 @@ import (
 )
 
 // This file has the stages of a node that breaks a rule on purpose. variants.go calls them. The rules that are only a wrong
-// order of the stages are in loop.go, and those that change the algorithm in internal/raw.
+// order of the stages are in stageorder.go, and those that change the algorithm in internal/raw.
 
 // mistakes is the state of the broken rules. It can outlast them, because "obey" undoes nothing.
 type mistakes struct {

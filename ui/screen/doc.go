@@ -6,7 +6,7 @@
 // files, it reads from the cluster.Lab.
 //
 // A [Model] is one screen, and [Screens] is the stack of them that a user has open. A covered screen stays unchanged until
-// the user returns to it. Screens keeps the keys that arrive before a screen has its cluster (earlykeys.go).
+// the user returns to it. Screens keeps the keys that arrive before a screen has its cluster (keys_early.go).
 //
 // Two values decide how a screen behaves:
 //
@@ -26,43 +26,11 @@
 // Only an update of the screen may call these methods. Work in the background begins with Async, and returns a func()
 // that continues in an update.
 //
-// This folder is also a group. A package belongs here if it handles input, or keeps state of a screen. It may import the
-// groups pane and code, and teach/heapguard, teach/lessonstate and teach/speakernotes.
-//
-// # The files
-//
-// The core is in these files. Begin with the first three rows.
-//
-//	one screen           model.go viewer.go shown.go options.go mode.go lab.go role.go user.go
-//	keys                 keytable.go keys.go keymap.go reasons.go offers.go hints.go escape.go earlykeys.go ahead.go
-//	command lines        command.go commandstatus.go prompt.go words.go guess.go habits.go version.go given.go unseen.go
-//	the program          run.go screens.go home.go examples.go open.go quit.go suspend_*.go
-//	time                 play.go navigate.go nextready.go ticks.go trail.go motion.go
-//	what is selected     cursor.go selection.go framed.go inspector.go search.go lookup.go clipboard.go
-//	views and looks      views.go level.go readytable.go exact.go appearance.go restyle.go
-//	the status row       status.go caption.go result.go answer.go tell.go tour.go spoken.go datadir.go
-//	menus and dialogs    menu.go dialogs.go nodemenus.go clustermenus.go membermenu.go arguments.go
-//	items of menus       needsnapshot.go runfirst.go breakmenu.go watchmenu.go
-//	mouse and touch      mouse.go buttons.go touch.go taps.go
-//	help                 help.go helpdialog.go basics.go signs.go terms.go
-//	saved work           unsaved.go stored.go rescue.go rescueoffer.go
-//	for lessons          lessons.go taskhints.go
-//	for tests            probe.go
-//
-// The other files serve one feature each:
-//
-//	live clusters, HTTP  live.go clients.go clientnews.go curl.go
-//	open                 recording.go
-//	a user's program     program.go raftexample.go loopedit.go walk.go walkcalls.go walkstops.go
-//	etcd's raftexample   startexample.go touring.go tourtable.go
-//	why                  stack.go
-//	searches, what-if    explored.go way.go whatbreaks.go whatif.go whatifresult.go
-//	a class              mirror.go shelved.go vote.go
-//	the page, pictures   page_*.go places.go link.go share.go headless.go
+// Begin with model.go, keys_table.go and command.go. The first word of a file's name is its subject.
 //
 // # A new key
 //
-// Add its ID to package keyaction, and a row to the table in keytable.go:
+// Add its ID to package keyaction, and a row to the table in keys_table.go:
 //
 //	{id: keyaction.FiveTicks, key: "ctrl+t", does: "five ticks", more: "tick the selected node five times",
 //		line: "tick N 5", why: []Reason{whyNoChange, whyNotUp}},
@@ -88,6 +56,6 @@
 //
 //	m.Open(screen.Options{Mode: gentle{screen.Lab()}, Commands: []string{"cluster"}})
 //
-// If other code needs to know something about a mode, add a method to [Mode], with the default in lab.go. Do not assert
+// If other code needs to know something about a mode, add a method to [Mode], with the default in mode_lab.go. Do not assert
 // the mode's type.
 package screen

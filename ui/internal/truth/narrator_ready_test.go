@@ -15,7 +15,7 @@ import (
 // This file checks the captions of Readies, and what "next" says if it finds none.
 
 func init() {
-	speakers = append(speakers, &speaker{name: "idle", source: []string{"cluster/nextready.go"}, steps: 60, speak: sayIdle, checks: idleChecks()})
+	speakers = append(speakers, &speaker{name: "idle", source: []string{"cluster/readies_next.go"}, steps: 60, speak: sayIdle, checks: idleChecks()})
 }
 
 func sayIdle(m *moment) {

@@ -13,7 +13,7 @@ import (
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "speeds", source: []string{"cluster/view/speed.go", "cluster/clocks.go"}, steps: 1, speak: saySpeeds,
+		name: "speeds", source: []string{"cluster/view/speed.go", "cluster/fault_clocks.go"}, steps: 1, speak: saySpeeds,
 		checks: checks{
 			"the clock of %v is stopped":                      fact(func(s *statement) bool { return s.clockOf(s.nodeID(0)) == 0 }),
 			"the clock of %v runs at %d%% of the usual speed": fact(func(s *statement) bool { return s.clockOf(s.nodeID(0)) == s.int(1) }),

@@ -9,7 +9,7 @@ import (
 	"github.com/atotto/clipboard"
 )
 
-// inPage is set if the program runs in a browser: see page_js.go. Only tests change it.
+// inPage is set if the program runs in a browser: see browser_js.go. Only tests change it.
 var inPage = false
 
 func yield() {}
