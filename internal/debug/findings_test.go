@@ -48,7 +48,7 @@ func variants(place func(text string) string) map[string]variant {
 		"a put that changes another key": {words: "lower-case", script: elected + "put x 1" + answered + "put X 2" + answered + "read x" + answered,
 			want: []string{"has read x=2 after put X=2"}},
 		"a line end": {words: "line-end", script: elected + "put x 1" + answered + "read x" + answered, want: []string{`has read x=1\n after`}},
-		"a panic in a handler": {words: "panic", script: elected + "read x" + answered,
+		"a panic in a handler": {words: "panic", script: elected + "read x" + answered, fails: "an HTTP handler of n1 has panicked",
 			want: []string{"warning an HTTP handler of n1 has panicked in step ", "in a handler (" + place(`panic("in a handler")`) + ")"}},
 		"a conflict":              {script: elected + "put x conflict" + answered, want: []string{"PUT /kv/x gets 409"}, unwanted: []string{"cannot know"}},
 		"a repeated token":        {words: "ask-again", script: tokenInReady + "tick 2; settle; contract"},

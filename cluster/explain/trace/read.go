@@ -366,6 +366,8 @@ func (r *read) wait(v *view.View) *say.Text {
 	switch {
 	case reader == nil || reader.Unobserved(), r.confirmed && r.story.OfProgram: // the rest is up to the program
 		return nil
+	case r.taken && reader.Applied >= r.index && reader.Ready != nil:
+		return say.New("%v has applied read index %d, but its Ready loop has not reached answerReads", reader.ID, r.index)
 	case r.taken:
 		return say.New("%v has applied index %d, and waits for read index %d", reader.ID, reader.Applied, r.index)
 	case r.confirmed:

@@ -312,6 +312,10 @@ func traceReadOutcomeChecks() checks {
 			e, _ := s.lastEvent(func(e *view.Event) bool { return e.Node == s.id && s.hasReadState(e, s.number(2)) })
 			return e != nil && s.node(0).Applied == s.number(1) && s.number(1) < s.number(2)
 		}),
+		"%v has applied read index %d, but its Ready loop has not reached answerReads": fact(func(s *statement) bool {
+			e, _ := s.lastEvent(func(e *view.Event) bool { return e.Node == s.id && s.hasReadState(e, s.number(1)) })
+			return e != nil && s.node(0).Applied >= s.number(1) && s.node(0).Stage != view.NoStage && !isAnswered(s)
+		}),
 		"the read index is in the next Ready of %v": prediction(func(s *statement) bool {
 			b := s.futures()[0]
 			s.void = b.overtaken()

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strconv"
 
+	"go.etcd.io/etcd/raft/v3"
+
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -105,8 +107,16 @@ func (v *readyView) drawWayOfReads(c grid.Canvas, x, to int) {
 	case s == done:
 		paint.Write(c, x+1, 0, c.W()-1, paint.In(paint.Good, v.T("✓ answered")))
 	case s == toCome:
-		paint.Write(c, x+1, 0, c.W()-1, paint.Label(v.T("after the apply")))
+		paint.Write(c, x+1, 0, c.W()-1, v.labelWaitingReads())
 	}
+}
+
+// labelWaitingReads says that a read waits for its index. It is empty if the reads only wait for the stages before answerReads.
+func (v *readyView) labelWaitingReads() paint.Piece {
+	if slices.ContainsFunc(v.rd.ReadStates, func(r raft.ReadState) bool { return r.Index > v.node.Applied }) {
+		return paint.Label(v.T("after the apply"))
+	}
+	return paint.Piece{}
 }
 
 // stateOfReadStates says whether the clients of the Ready's ReadStates have their answers.

@@ -136,7 +136,7 @@ func (v *readyView) markReads() exactMark {
 		if v.InProgress() && v.current() == view.Publish {
 			s = next
 		}
-		return newMark(s, paint.Label(v.T("after the apply")))
+		return newMark(s, v.labelWaitingReads())
 	default:
 		return newMark(s, paint.Piece{})
 	}
