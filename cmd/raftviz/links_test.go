@@ -84,7 +84,7 @@ func TestLinksInTheDocumentationHaveATarget(t *testing.T) {
 }
 
 func TestFilesNamedInContributingExist(t *testing.T) {
-	path := regexp.MustCompile("`((?:cluster|cmd|docs|kv|ui|walkthrough)/[\\w./-]+)`")
+	path := regexp.MustCompile("`((?:cluster|cmd|docs|internal|kv|ui|walkthrough)/[\\w./-]+)`")
 	all := pages(t)
 	for _, page := range []string{"CONTRIBUTING.md", "docs/architecture.md", "docs/recipes.md", "docs/releasing.md"} {
 		found := path.FindAllStringSubmatch(all["../../"+page], -1)
