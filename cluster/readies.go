@@ -7,7 +7,7 @@ import (
 	"syscall"
 
 	"raftviz/cluster/disk"
-	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -3,7 +3,7 @@ package command
 import (
 	"slices"
 
-	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

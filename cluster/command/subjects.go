@@ -6,7 +6,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/explain/why"
 	"raftviz/cluster/explain/whycause"
-	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

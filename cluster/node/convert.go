@@ -6,7 +6,7 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/nodefacts"
 	"raftviz/cluster/view"
 )
 
@@ -47,7 +47,7 @@ func ToMessage(v *view.Message) raftpb.Message {
 func fromSnapshot(s *raftpb.Snapshot) *view.Snapshot {
 	return &view.Snapshot{
 		Index: s.Metadata.Index, Term: s.Metadata.Term,
-		Config: FromConfState(&s.Metadata.ConfState), Data: s.Data,
+		Config: nodefacts.FromConfState(&s.Metadata.ConfState), Data: s.Data,
 	}
 }
 
@@ -55,15 +55,9 @@ func fromSnapshot(s *raftpb.Snapshot) *view.Snapshot {
 func ToSnapshot(v *view.Snapshot) raftpb.Snapshot {
 	return raftpb.Snapshot{
 		Data:     v.Data,
-		Metadata: raftpb.SnapshotMetadata{Index: v.Index, Term: v.Term, ConfState: ToConfState(&v.Config)},
+		Metadata: raftpb.SnapshotMetadata{Index: v.Index, Term: v.Term, ConfState: nodefacts.ToConfState(&v.Config)},
 	}
 }
-
-// FromConfState converts a configuration for views.
-func FromConfState(cs *raftpb.ConfState) view.Config { return nodefacts.FromConfState(cs) }
-
-// ToConfState is the inverse of FromConfState.
-func ToConfState(c *view.Config) raftpb.ConfState { return nodefacts.ToConfState(c) }
 
 // Reconfigure returns the configuration after a committed change, as raft applies it. It returns an error if
 // the change is not possible.

@@ -102,9 +102,6 @@ func ReadAs(path string, stdin io.Reader, noun say.Word, maxBytes int) (name, te
 // WithHome replaces a ~ at the beginning of a typed path, as a shell does, unless a file has exactly that path.
 func WithHome(path string) string { return userfile.Local.WithHome(path) }
 
-// Cause returns an error without the path of the file.
-func Cause(err error) error { return userfile.Cause(err) }
-
 // OpenFor is like Open for a script that runs on an existing cluster. The lines can name its members, and
 // cannot start another cluster.
 func OpenFor(v *view.View, path string, stdin io.Reader) (*Script, error) {

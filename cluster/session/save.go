@@ -43,7 +43,7 @@ func (s *Session) saveTo(command, path string) (say.Sayer, error) {
 		return nil, err
 	}
 	if err := s.files.Write(path, text); err != nil {
-		return nil, say.Errorf("%s: %s cannot be written: %w", command, path, script.Cause(err))
+		return nil, say.Errorf("%s: %s cannot be written: %w", command, path, userfile.Cause(err))
 	}
 	saved := say.New("%d steps of %s are in %s", s.current.newest(), s.current.name, path)
 	if len(s.breakpoints.set) > 0 {

@@ -20,8 +20,8 @@ import (
 	"raftviz/cluster/explore"
 	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
-	"raftviz/cluster/script"
 	"raftviz/cluster/transcript"
+	"raftviz/cluster/userfile"
 	"raftviz/internal/gradebook"
 	"raftviz/internal/gradebook/office"
 	"raftviz/ui/lang"
@@ -239,7 +239,7 @@ func (g *grading) marksOf(ctx context.Context, e exam, examName string, f homewo
 func (g *grading) student(ctx context.Context, e exam, examName, file string) (marks []grade.Mark, err error) {
 	dir, err := os.MkdirTemp("", "raftviz-grade-")
 	if err != nil {
-		return nil, say.Errorf("no temporary directory: %w; set TMPDIR to one that can be written", script.Cause(err))
+		return nil, say.Errorf("no temporary directory: %w; set TMPDIR to one that can be written", userfile.Cause(err))
 	}
 	defer os.RemoveAll(dir)
 	var out bytes.Buffer

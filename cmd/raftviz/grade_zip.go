@@ -10,7 +10,7 @@ import (
 
 	"raftviz/cluster/disk"
 	"raftviz/cluster/say"
-	"raftviz/cluster/script"
+	"raftviz/cluster/userfile"
 	"raftviz/internal/gradebook/office"
 	"raftviz/internal/open/load"
 )
@@ -84,7 +84,7 @@ func (c *collector) addZip(zip homework) error {
 		return cmp.Or(c.ctx.Err(), err)
 	}
 	if a.folder == "" || disk.IsMachineError(err) {
-		return say.Errorf("%s cannot be unpacked: %w; set TMPDIR to a folder with enough space", printable(a.name), script.Cause(err))
+		return say.Errorf("%s cannot be unpacked: %w; set TMPDIR to a folder with enough space", printable(a.name), userfile.Cause(err))
 	}
 	if err != nil {
 		zip.damage = say.Errorf("the ZIP cannot be unpacked: %s", a.nameOf(err.Error()))

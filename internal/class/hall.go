@@ -1,4 +1,4 @@
-// Package class connects the screens of a class. It has no network code: package classroom gives it the terminals.
+// Package class connects the screens of a class. It has no network code: package sshserver gives it the terminals.
 //
 // Its nouns:
 //

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"raftviz/cluster/say"
-	"raftviz/cluster/script"
+	"raftviz/cluster/userfile"
 	"raftviz/internal/class/classfile"
 )
 
@@ -51,7 +51,7 @@ func (w *writer) report(err error) {
 	before, hasFailed := h.failures[w.file]
 	switch {
 	case err != nil && !hasFailed:
-		cause := script.Cause(err)
+		cause := userfile.Cause(err)
 		h.failures[w.file] = failure{time.Now(), cause, say.New("the class is not saved: %s", say.OfError(cause))}
 		h.Warn(h.failures[w.file].warning)
 	case err == nil && hasFailed:

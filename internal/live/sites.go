@@ -9,10 +9,6 @@ import (
 	"raftviz/cluster"
 )
 
-// Reserved reports whether a path, with or without a query, belongs to raftviz itself. Clients
-// cannot use it as a key.
-func Reserved(uri string) bool { return cluster.IsReservedURI(uri) }
-
 // RefuseOtherSites returns a handler that protects h from web pages of other sites. Such pages can
 // send requests through a browser on this machine. The handler refuses their writes, and their reads
 // of reserved paths, which can be expensive.
@@ -28,7 +24,7 @@ func RefuseOtherSites(h http.Handler, ours func(name string) bool) http.Handler 
 			return
 		}
 		checked := *r
-		if Reserved(r.URL.Path) {
+		if cluster.IsReservedURI(r.URL.Path) {
 			checked.Method = http.MethodPost // protection allows every GET
 		}
 		if protection.Check(&checked) != nil {

@@ -1,7 +1,7 @@
 package availability
 
 import (
-	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/nodefacts"
 	"raftviz/cluster/view"
 )
 

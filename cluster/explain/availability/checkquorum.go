@@ -3,7 +3,7 @@ package availability
 import (
 	"slices"
 
-	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/nodefacts"
 	"raftviz/cluster/view"
 )
 

@@ -3,7 +3,7 @@ package availability
 import (
 	"cmp"
 
-	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/nodefacts"
 	"raftviz/cluster/view"
 )
 

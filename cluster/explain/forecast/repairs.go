@@ -7,7 +7,7 @@ import (
 
 	"raftviz/cluster/explain/whycause"
 	"raftviz/cluster/history"
-	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -6,8 +6,8 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/history"
-	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/internal/raftcalls"
+	"raftviz/cluster/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

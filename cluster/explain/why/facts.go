@@ -1,9 +1,7 @@
 package why
 
 import (
-	"go.etcd.io/etcd/raft/v3/raftpb"
-
-	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/nodefacts"
 	"raftviz/cluster/view"
 )
 
@@ -76,20 +74,4 @@ func Matters(e view.Event) bool {
 		return e.EndsStall()
 	}
 	return false
-}
-
-// CanApply reports whether the change in an entry is possible in a configuration. A node skips one that is not.
-func CanApply(c *view.Config, e *raftpb.Entry) bool { return nodefacts.CanApply(c, e) }
-
-// Unsaved returns the reason why a leader that reaches a quorum gets too few acknowledgements now: the shortest stall of an
-// append thread that it needs. It returns the zero Obstacle if there is no such reason.
-func Unsaved(v *view.View, leader *view.Node) view.Obstacle { return nodefacts.Unsaved(v, leader) }
-
-// UncommittedIsFull reports whether a leader's uncommitted entries leave no room for a put.
-func UncommittedIsFull(v *view.View, l *view.Node) bool { return nodefacts.UncommittedIsFull(v, l) }
-
-// RefusesPutsInStall returns the stalled thread for which a leader has no room for another put, NoLane for none. raft counts
-// an entry towards MaxUncommittedEntriesSize until it knows that the entry is applied.
-func RefusesPutsInStall(v *view.View, l *view.Node) view.Lane {
-	return nodefacts.RefusesPutsInStall(v, l)
 }

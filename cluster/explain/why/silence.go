@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"raftviz/cluster/explain/whycause"
-	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -3,7 +3,7 @@ package why
 import (
 	"slices"
 
-	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/nodefacts"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"

@@ -27,7 +27,7 @@ const asksFirstLoop = `func readyLoop(n Node) {
 func TestVotesForALostEntryAreABreach(t *testing.T) {
 	t.Parallel()
 	file := filepath.Join(t.TempDir(), "loop.go")
-	do(t, userloop.WriteTemplate(file))
+	do(t, userloop.WriteTemplate("en", file, view.Raft35))
 	template, err := os.ReadFile(file)
 	do(t, err)
 	head, _, _ := strings.Cut(string(template), "func readyLoop")

@@ -16,6 +16,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/tracker"
 
 	"raftviz/cluster/node"
+	"raftviz/cluster/nodefacts"
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
 	"raftviz/cluster/transcript"
@@ -273,7 +274,7 @@ func fromView(t *testing.T, n *view.Node) nodeOutcome {
 	for i := n.Log.First(); i <= n.Saved(); i++ {
 		entries = append(entries, *n.Log.Entry(i))
 	}
-	config := node.ToConfState(n.Config)
+	config := nodefacts.ToConfState(n.Config)
 	config.AutoLeave = false // the copy of it in raft.Status is always false
 	return nodeOutcome{
 		BasicStatus: raft.BasicStatus{

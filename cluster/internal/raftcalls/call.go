@@ -1,5 +1,5 @@
 // Package raftcalls has the calls into raft as data. Package raw observes them, the history keeps them, and the packages
-// cause and stack explain them.
+// readycause and stack explain them.
 package raftcalls
 
 import (

@@ -21,6 +21,7 @@ import (
 	"raftviz/cluster/disk"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
+	"raftviz/cluster/userfile"
 )
 
 const (
@@ -167,7 +168,7 @@ func (f File) Read(into any) error {
 	}
 	_, text, err := script.ReadAs(string(f), nil, say.Word("a file of a class"), 4*MaxBytes) // an editor can have indented it
 	if err != nil {
-		return script.Cause(err)
+		return userfile.Cause(err)
 	}
 	var e envelope
 	var content bytes.Buffer

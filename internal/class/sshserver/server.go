@@ -1,7 +1,7 @@
 // Package sshserver serves the screen of raftviz over SSH, so that a class needs no installation. Each user gets a
 // place of their own. If the connection breaks, the user comes back to the same place.
 //
-// A user can reach nothing but their own clusters: there is no shell, no forwarding, and no file. Package ui decides
+// A user can reach nothing but their own clusters: there is no shell, no forwarding, and no file. Package class decides
 // that in type guest. This package decides who may come in, and how many.
 package sshserver
 
@@ -23,7 +23,7 @@ import (
 
 	"raftviz/cluster/disk"
 	"raftviz/cluster/say"
-	"raftviz/cluster/script"
+	"raftviz/cluster/userfile"
 	"raftviz/internal/class"
 	"raftviz/ui/lang"
 	"raftviz/ui/screen"
@@ -272,7 +272,7 @@ func returnCommand(on ssh.Session) string {
 // whyEnded tells a user why their place has ended with an error. It names no path of the server.
 func whyEnded(in lang.Language, err error) string {
 	if disk.IsMachineError(err) {
-		return in.F("The server cannot write the files of a cluster: %v. Tell your teacher, and connect again later.", script.Cause(err))
+		return in.F("The server cannot write the files of a cluster: %v. Tell your teacher, and connect again later.", userfile.Cause(err))
 	}
 	return in.T("Your place has ended because of an error. Connect again to get a new one.")
 }

@@ -3,5 +3,5 @@
 // reads, the members, the view, a stream of the steps, and metrics. docs/live.md is the reference.
 //
 // The handlers use a node through the interface Member. This package implements it for the
-// nodes of a live cluster, and package ui implements it for the nodes of the lab.
+// nodes of a live cluster, and package screen implements it for the nodes of the lab.
 package api

@@ -15,7 +15,6 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/endpoint"
 	"raftviz/cluster/view"
-	"raftviz/internal/live"
 )
 
 // store is a member that applies each put immediately.
@@ -101,7 +100,7 @@ func FuzzHandler(f *testing.F) {
 			t.Fatalf("%q: the reply is not one line: %q", raw, w.Body)
 		}
 		for key, value := range m.content {
-			if !utf8.ValidString(key) || !utf8.ValidString(value) || live.Reserved(key) || key == "" {
+			if !utf8.ValidString(key) || !utf8.ValidString(value) || cluster.IsReservedURI(key) || key == "" {
 				t.Fatalf("%q puts %q = %q, which is not allowed", raw, key, value)
 			}
 		}

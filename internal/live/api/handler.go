@@ -13,7 +13,6 @@ import (
 	"raftviz/cluster/endpoint"
 	"raftviz/cluster/record"
 	"raftviz/cluster/view"
-	"raftviz/internal/live"
 	"raftviz/internal/live/watch"
 )
 
@@ -58,7 +57,7 @@ func (h *handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "text/plain; charset=utf-8")
 		w.Header().Set("X-Content-Type-Options", "nosniff")
 	}
-	own := live.Reserved(r.RequestURI)
+	own := cluster.IsReservedURI(r.RequestURI)
 	switch {
 	case !slices.Contains(methods, r.Method):
 		w.Header()["Allow"] = methods

@@ -19,6 +19,7 @@ import (
 
 	"raftviz/cluster/disk"
 	"raftviz/cluster/node"
+	"raftviz/cluster/nodefacts"
 	"raftviz/cluster/repair"
 	"raftviz/cluster/say"
 	"raftviz/cluster/userfile"
@@ -37,7 +38,7 @@ func (r *reader) readSnapshot() {
 	}
 	slices.SortStableFunc(valid, func(a, b snapshotRecord) int { return cmp.Compare(b.index, a.index) })
 	if r.etcd.Minor >= 7 && len(valid) > 0 && valid[0].config != nil { // etcd 3.7 reads no snapshot file
-		r.Data.Snapshot = &view.Snapshot{Index: valid[0].index, Term: valid[0].term, Config: node.FromConfState(valid[0].config)}
+		r.Data.Snapshot = &view.Snapshot{Index: valid[0].index, Term: valid[0].term, Config: nodefacts.FromConfState(valid[0].config)}
 		return
 	}
 	for _, f := range files {
@@ -61,7 +62,7 @@ func (r *reader) readSnapshot() {
 		}
 		r.file(path, size)
 		m := &s.Metadata
-		r.Data.Snapshot = &view.Snapshot{Index: m.Index, Term: m.Term, Config: node.FromConfState(&m.ConfState)}
+		r.Data.Snapshot = &view.Snapshot{Index: m.Index, Term: m.Term, Config: nodefacts.FromConfState(&m.ConfState)}
 		r.readStore(s)
 		return
 	}

@@ -173,7 +173,7 @@ func TestTheCodeHasTheOrderOfTheNode(t *testing.T) {
 // TestAnOwnLoopShowsItsFile has a loop that sends each message by itself, and forgets the HardState.
 func TestAnOwnLoopShowsItsFile(t *testing.T) {
 	t.Chdir(t.TempDir())
-	if err := userloop.WriteTemplate("mine.go"); err != nil {
+	if err := userloop.WriteTemplate("en", "mine.go", view.Raft35); err != nil {
 		t.Fatal(err)
 	}
 	template, err := os.ReadFile("mine.go")

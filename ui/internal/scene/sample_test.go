@@ -131,7 +131,7 @@ func numbered(steps []*view.Step) func(int) *view.Step {
 	}
 }
 
-// sampleFrame returns a frame of a sample cluster, as the model of package ui would make it.
+// sampleFrame returns a frame of a sample cluster, as the model of package screen would make it.
 func sampleFrame(members int) *frame.Frame {
 	_, steps := sampleCluster(members)
 	f := &frame.Frame{

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftviz/cluster/explain/why"
+	"raftviz/cluster/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -51,16 +52,16 @@ func hindered(f *frame.Frame, obstacle *say.Text) []string {
 	long := "! " + f.Say(obstacle)
 	mayGetQuorum := mayApplyChange(v, l) || slices.ContainsFunc(v.Nodes, (*view.Node).Starting)
 	switch o := why.Unanswered(v, l); {
-	case (o.Exists() || why.Unsaved(v, l).Exists()) && mayGetQuorum:
+	case (o.Exists() || nodefacts.Unsaved(v, l).Exists()) && mayGetQuorum:
 		return []string{long, f.T("! new puts may not commit")}
 	case o.Exists():
 		return unanswered(f, l, o)
 	case l.StalledTicks > 0:
 		return []string{long, f.F("! %v is stalled", l.ID)}
-	case l.Transferee != 0, why.UncommittedIsFull(v, l), why.RefusesPutsInStall(v, l) != view.NoLane:
+	case l.Transferee != 0, nodefacts.UncommittedIsFull(v, l), nodefacts.RefusesPutsInStall(v, l) != view.NoLane:
 		return []string{long, f.F("! %v refuses puts", l.ID)}
-	case why.Unsaved(v, l).Exists():
-		return []string{f.F("! %v cannot commit: %s", l.ID, why.Unsaved(v, l).Text()), f.F("! %v cannot commit", l.ID)}
+	case nodefacts.Unsaved(v, l).Exists():
+		return []string{f.F("! %v cannot commit: %s", l.ID, nodefacts.Unsaved(v, l).Text()), f.F("! %v cannot commit", l.ID)}
 	}
 	return []string{long, f.T("! new puts may not commit")}
 }

@@ -7,7 +7,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/explain/whycause"
 	"raftviz/cluster/internal/agreement"
-	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -11,7 +11,7 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/debuggee"
 	"raftviz/cluster/explore/internal/engine"
-	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/nodefacts"
 	"raftviz/cluster/view"
 )
 

@@ -3,8 +3,6 @@
 //
 // Of the packages whose imports are initialized, Go initializes the first by import path. So this one comes before "time",
 // which also imports "syscall", and thus before Bubble Tea. It must import nothing else.
-//
-// Another program that imports package ui still has the query.
 package noquery
 
 import "syscall"

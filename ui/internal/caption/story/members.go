@@ -6,7 +6,7 @@ import (
 
 	"raftviz/cluster/explain/moment"
 	"raftviz/cluster/explain/notation"
-	"raftviz/cluster/explain/why"
+	"raftviz/cluster/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/internal/caption/membernews"
@@ -44,7 +44,7 @@ func (t *teller) pendingChange(index uint64) Line {
 	if _, err := view.DecodeConfChange(e); err != nil {
 		return l
 	}
-	change, takesEffect := notation.Writer{}.SayContent(e), t.foreseeable && why.CanApply(t.lead.Config, e)
+	change, takesEffect := notation.Writer{}.SayContent(e), t.foreseeable && nodefacts.CanApply(t.lead.Config, e)
 	switch {
 	case !seesApplying(t.lead):
 		l.Text = say.New("%v has the entry %q in its log.", t.lead.ID, change)
@@ -150,7 +150,7 @@ func ownRemoval(l *view.Node) *say.Text {
 	}
 	e := l.Log.Entry(index)
 	leavesAsOutgoing := l.Config.Joint() && !slices.Contains(slices.Concat(l.Config.Voters, l.Config.LearnersNext, l.Config.Learners), l.ID)
-	if isRemoval := removes(e, l.ID) || leavesAsOutgoing; !isRemoval || !why.CanApply(l.Config, e) {
+	if isRemoval := removes(e, l.ID) || leavesAsOutgoing; !isRemoval || !nodefacts.CanApply(l.Config, e) {
 		return nil
 	}
 	return say.New("%v still leads, because it has not applied entry %s, which removes it.", l.ID, notate.Position(e.Term, e.Index))
