@@ -16,7 +16,7 @@ import (
 var exempt = map[string][]string{
 	"real etcd is the judge: see docs/open-reference.md": {"internal/open/...", "cluster/repair"},
 	"generated loops and programs are the judge": {
-		"internal/debug/...", "cluster/program/...", "cluster/userloop/...", "cluster/debuggee", "cluster/internal/agreement", "cluster/internal/linetext", "cluster/explore/internal/programsearch",
+		"internal/debug/...", "cluster/userloop/...", "cluster/debuggee", "cluster/internal/agreement", "cluster/internal/linetext", "cluster/explore/internal/programsearch",
 		"cluster/explain/harmstory", "ui/internal/code/differences", "ui/internal/views/walkpane",
 	},
 	"the texts report the verdict of a check or a search, which has its own tests": {
@@ -24,7 +24,6 @@ var exempt = map[string][]string{
 		"cluster/internal/stoppoint", "cluster/explore/internal/engine", "cluster/script", "cluster/grade/...", "cluster/explain/seeds",
 	},
 	"the texts are about live clusters":           {"internal/live", "internal/live/watch", "cluster/explain/flood"},
-	"the texts never reach the screen":            {"cluster/explain/availability"},
 	"the texts explain raft, and not one cluster": {"cluster/record", "cluster/rule", "ui/internal/glossary", "ui/internal/pane/signs", "ui/internal/code/raftexample"},
 	"the texts are about commands, settings and files": {
 		"cmd/...", "cluster/condition", "cluster/disk", "cluster/internal/setting", "cluster/internal/pin", "cluster/userfile", "cluster/internal/steplog",

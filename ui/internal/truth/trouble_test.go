@@ -18,7 +18,8 @@ func init() {
 		name: "why, the cause", source: []string{"cluster/explain/whycause/"}, steps: 3, speak: askForTrouble,
 		checks: troubleFaultChecks().and(troubleMessageChecks(), troubleMemberChecks(), troubleChangeChecks(), troubleTermChecks(),
 			troublePastChecks(), troubleClusterChecks(), troubleLeadChecks(), troubleConditionChecks(), troubleStartChecks(), troubleHarmChecks(),
-			troubleReplayChecks(), wording("%s; %s", ", ", "; ")),
+			troubleReplayChecks(), wording("%s; %s", ", ", "; "),
+			wording("%s", "because   %s", "but %s", "also      %s", "next      %s", thenFormat, "try       %s")), // the speaker "why" judges these rows
 	})
 }
 

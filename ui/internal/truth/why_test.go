@@ -14,7 +14,7 @@ func init() {
 		name: "why", steps: 3, speak: askWhy,
 		source: []string{
 			"cluster/explain/why/", "cluster/view/obstacle.go", "cluster/session/trial.go", "cluster/explain/forecast/",
-			"cluster/nodefacts/", "cluster/explain/whycause/",
+			"cluster/nodefacts/", "cluster/explain/whycause/answer",
 		},
 		checks: unlessQuoted(obstacleChecks()).and(
 			whyLeaderChecks(), whyThreatChecks(), whyProspectChecks(), whySupportChecks(), whyTroubleChecks(), forecastChecks(), trialChecks(),
