@@ -48,13 +48,7 @@ func whyProgramChecks() checks {
 			n := s.subject()
 			return n.Ready.Number == s.int(0) && slices.ContainsFunc(n.Ready.CommittedEntries, func(e raftpb.Entry) bool { return e.Index == s.index })
 		}),
-		"%v has not finished Ready #%d; the next line is %v": prediction(runsLineNext),
-		"%v is being removed from the cluster": fact(func(s *statement) bool {
-			e, _ := s.lastEvent(func(e *view.Event) bool {
-				return e.Kind == view.ConfigProposed && e.Reason.String() == "remove "+s.text(0)
-			})
-			return e != nil && s.node(0).Up
-		}),
+		"%v has not finished Ready #%d; the next line is %v":          prediction(runsLineNext),
 		"raft counts the leader's own copy in Advance":                countsInAdvance,
 		"votes for itself, but raft counts this vote only in Advance": countsInAdvance,
 	}.and(wording("raftviz does not see whether the program has applied it"))
