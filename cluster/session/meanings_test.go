@@ -112,3 +112,30 @@ func TestAReadIsAnsweredAfterTheStagesUpToPublish(t *testing.T) {
 		t.Error("the read still waits before Advance")
 	}
 }
+
+func TestASnapshotOnASlowDiskIsRefusedWhileTheLoopIsBusy(t *testing.T) {
+	const slow = "cluster; settle; campaign 1; settle; slow-disk 1 2; "
+	for commands, want := range map[string]string{
+		slow + "snapshot 1":      `it continues after "run 4"`,
+		slow + "tick 1; stage 1": "must first finish its Ready",
+	} {
+		s := newSession(t, labtest.Lines(commands)...)
+		if _, err := s.Do("snapshot 1"); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: the error is %v, want %q", commands, err, want)
+		}
+	}
+}
+
+func TestOtherFormsOfAnOldSessionKeepTheMeaningOf016(t *testing.T) {
+	text := readFile(t, "testdata/snapshot-90e240a9.raft")
+	commands, _, _ := strings.Cut(text, pinMark)
+	for name, form := range map[string]string{
+		"the first format":  firstHeader + "\n" + commands,
+		"an edited comment": strings.Replace(text, "settle\n", "settle # all have x\n", 1),
+	} {
+		s := newSession(t)
+		if _, err := loadText(t, s, form); err != nil || !s.View().Node(3).Up {
+			t.Errorf("%s: the snapshot has met the failing disk, or the error is %v", name, err)
+		}
+	}
+}
