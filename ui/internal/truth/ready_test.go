@@ -110,6 +110,9 @@ func readyClientChecks() checks {
 		"✓ answered": fact(func(s *statement) bool {
 			return every(s.lastReady().ReadStates, func(r raft.ReadState) bool { return isAnswered(s, r) })
 		}),
+		"not answered yet": fact(func(s *statement) bool {
+			return slices.ContainsFunc(s.lastReady().ReadStates, func(r raft.ReadState) bool { return !isAnswered(s, r) })
+		}),
 		"after the apply": fact(func(s *statement) bool {
 			return slices.ContainsFunc(s.lastReady().ReadStates, func(r raft.ReadState) bool { return !isAnswered(s, r) && r.Index > s.subject().Applied })
 		}),

@@ -111,12 +111,12 @@ func (v *readyView) drawWayOfReads(c grid.Canvas, x, to int) {
 	}
 }
 
-// labelWaitingReads says that a read waits for its index. It is empty if the reads only wait for the stages before answerReads.
+// labelWaitingReads says whether a read waits for its index. Otherwise the reads wait for the stages up to publish.
 func (v *readyView) labelWaitingReads() paint.Piece {
 	if slices.ContainsFunc(v.rd.ReadStates, func(r raft.ReadState) bool { return r.Index > v.node.Applied }) {
 		return paint.Label(v.T("after the apply"))
 	}
-	return paint.Piece{}
+	return paint.Label(v.T("not answered yet"))
 }
 
 // stateOfReadStates says whether the clients of the Ready's ReadStates have their answers.
