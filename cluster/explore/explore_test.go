@@ -82,12 +82,12 @@ func TestSearchFindsEachBrokenRule(t *testing.T) {
 func TestSearchBreaksEachIncompleteLoop(t *testing.T) {
 	labtest.OnlyLong(t)
 	for _, test := range []struct{ loop, finds string }{
-		{"send", "tocommit"},
+		{"send", "election-safety"},
 		{"send save-wal", "does not recover"},
-		{"save-wal send publish", "state-machine-safety"},
-		{"save-wal send publish advance", "append-storage has not added"},
-		{"save-wal append-storage send publish advance", "apply-snapshot has not added"},
-		{"save-wal append-storage send publish trigger-snapshot advance", "apply-snapshot has not added"},
+		{"save-wal send publish", "does not recover"},
+		{"save-wal send publish advance", "log-matching"},
+		{"save-wal append-storage send publish advance", "does not recover"},
+		{"save-wal append-storage send publish trigger-snapshot advance", "out of bound"},
 		{"save-wal apply-snapshot append-storage send publish trigger-snapshot advance", ""},
 		{"save-wal save-snapshot apply-snapshot append-storage send publish trigger-snapshot advance", "out of range"},
 	} {

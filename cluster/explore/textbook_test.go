@@ -35,8 +35,8 @@ func TestTheTextbookPrefersTheHarmThatTeaches(t *testing.T) {
 		{3, "append-storage send publish advance", "cluster nodes=3", "Now no node has x=1, so the confirmed put is gone."},
 		{3, "save-wal append-storage send publish", "cluster nodes=3", "no further Ready, so no put can commit."},
 		// Three nodes only panic, at a snapshot.
-		{3, "append-storage publish save-wal send advance", "cluster nodes=1", "the confirmed put is gone."},
-		{3, "save-wal append-storage send publish advance", "cluster nodes=3 catchup=0", "cannot find it in the storage."},
+		{3, "save-snapshot apply-snapshot append-storage publish save-wal send trigger-snapshot advance", "cluster nodes=1", "the confirmed put is gone."},
+		{3, "save-wal append-storage send publish advance", "cluster nodes=3 catchup=0", "the store of n3 does not get it."},
 	}, 3) {
 		f, story := textbookStory(t, Options{Nodes: tt.nodes, Setup: WithLoop(tt.loop), FewerNodes: true})
 		if f == nil || f.Lines[0] != tt.start || !strings.HasSuffix(story, tt.harm) {

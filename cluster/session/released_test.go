@@ -79,7 +79,11 @@ func TestReleasedScriptsReplayToTheSameStates(t *testing.T) {
 				t.Fatal("the script is gone")
 			}
 			s := newSession(t)
-			if _, err := loadText(t, s, string(scripts[i].Data)); err != nil {
+			text := string(scripts[i].Data)
+			if name == "loop-without-stages" { // only a saved session keeps the old meaning of its loops
+				text = firstHeader + text
+			}
+			if _, err := loadText(t, s, text); err != nil {
 				t.Fatal(err)
 			}
 			var compared [][]endLine // most releases have the same states

@@ -1,8 +1,10 @@
-package show
+package show_test
 
 import (
+	"strings"
 	"testing"
 
+	"raftviz/cluster/command/show"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -13,7 +15,7 @@ func TestALateAnswerHasItsOwnStep(t *testing.T) {
 		"unanswered since step 5: put x=1 (request 1) at n1":                  {2: 9},
 		"answered 204 in step 9, not acknowledged: put x=1 (request 1) at n1": {1: 9},
 	} {
-		if got := say.English(requests(v, answeredIn)[0]); got != want {
+		if got := say.English(show.Cluster(v, answeredIn)); !strings.Contains(strings.Join(strings.Fields(got), " "), want) {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

@@ -1,35 +1,39 @@
-package whycause
+package whycause_test
 
 import (
 	"fmt"
 	"strings"
 	"testing"
 
+	"raftviz/cluster/explain/whycause"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
+// The limits of an answer.
+const maxCauses, maxLines = 3, 12
+
 func TestCausesAreComparedByKindAndNode(t *testing.T) {
-	down := func(id view.NodeID, text string) Cause {
-		return Of(Down, id, say.New("%s", text))
+	down := func(id view.NodeID, text string) whycause.Cause {
+		return whycause.Of(whycause.Down, id, say.New("%s", text))
 	}
-	apart := func(a, b view.NodeID, text string) Cause {
-		return Between(Partition, a, b, say.New("%s", text))
+	apart := func(a, b view.NodeID, text string) whycause.Cause {
+		return whycause.Between(whycause.Partition, a, b, say.New("%s", text))
 	}
-	both := Group(say.New("%s", "both"), down(1, "a"), down(2, "b"))
+	both := whycause.Group(say.New("%s", "both"), down(1, "a"), down(2, "b"))
 	for name, c := range map[string]struct {
-		causes []Cause
+		causes []whycause.Cause
 		want   string
 	}{
-		"one fault in other words":      {[]Cause{down(1, "a"), down(1, "b")}, "a"},
-		"two faults in the same words":  {[]Cause{down(1, "a"), down(2, "a")}, "a; a"},
-		"another kind on the same node": {[]Cause{down(1, "a"), Of(Stall, 1, say.New("%s", "b"))}, "a; b"},
-		"a partition from both sides":   {[]Cause{apart(1, 2, "a"), apart(2, 1, "b")}, "a"},
-		"a part after its group":        {[]Cause{both, down(2, "c")}, "both"},
-		"a group after a part":          {[]Cause{down(1, "c"), both}, "c; b"},
-		"causes without a fault":        {[]Cause{{Text: say.New("%s", "a")}, {}, {Text: say.New("%s", "b")}}, "a; b"},
+		"one fault in other words":      {[]whycause.Cause{down(1, "a"), down(1, "b")}, "a"},
+		"two faults in the same words":  {[]whycause.Cause{down(1, "a"), down(2, "a")}, "a; a"},
+		"another kind on the same node": {[]whycause.Cause{down(1, "a"), whycause.Of(whycause.Stall, 1, say.New("%s", "b"))}, "a; b"},
+		"a partition from both sides":   {[]whycause.Cause{apart(1, 2, "a"), apart(2, 1, "b")}, "a"},
+		"a part after its group":        {[]whycause.Cause{both, down(2, "c")}, "both"},
+		"a group after a part":          {[]whycause.Cause{down(1, "c"), both}, "c; b"},
+		"causes without a fault":        {[]whycause.Cause{{Text: say.New("%s", "a")}, {}, {Text: say.New("%s", "b")}}, "a; b"},
 	} {
-		a := Answer{First: []*say.Text{say.New("%s", "first")}}
+		a := whycause.Answer{First: []*say.Text{say.New("%s", "first")}}
 		if a.Because(c.causes...); a.String() != "first\nbecause   "+strings.ReplaceAll(c.want, "; ", "\n          ")+"\n" {
 			t.Errorf("%s: the answer is %q, want the causes %q", name, a.String(), c.want)
 		}
@@ -39,17 +43,17 @@ func TestCausesAreComparedByKindAndNode(t *testing.T) {
 func TestRows(t *testing.T) {
 	text := func(s string) []*say.Text { return []*say.Text{say.New("%s", s)} }
 	for name, c := range map[string]struct {
-		answer Answer
+		answer whycause.Answer
 		causes int
 		want   string
 	}{
-		"a ground":             {Answer{First: text("f"), Ground: text("g")[0]}, 0, "f\nbecause   g\n"},
-		"a ground and a cause": {Answer{First: text("f"), Ground: text("g")[0]}, 1, "f\nbecause   g\n          but cause 0\n"},
-		"the future": {Answer{First: text("f"), Next: text("n"), Try: []string{"heal", "run 1"}, Then: text("t")}, 0,
+		"a ground":             {whycause.Answer{First: text("f"), Ground: text("g")[0]}, 0, "f\nbecause   g\n"},
+		"a ground and a cause": {whycause.Answer{First: text("f"), Ground: text("g")[0]}, 1, "f\nbecause   g\n          but cause 0\n"},
+		"the future": {whycause.Answer{First: text("f"), Next: text("n"), Try: []string{"heal", "run 1"}, Then: text("t")}, 0,
 			"f\nnext      n\ntry       heal, run 1\nthen      t\n"},
 	} {
 		for i := range c.causes {
-			c.answer.Because(Cause{Text: text(fmt.Sprint("cause ", i))[0]})
+			c.answer.Because(whycause.Cause{Text: text(fmt.Sprint("cause ", i))[0]})
 		}
 		if got := c.answer.String(); got != c.want {
 			t.Errorf("%s: the answer is %q, want %q", name, got, c.want)
@@ -59,14 +63,14 @@ func TestRows(t *testing.T) {
 
 func TestOnlyTheWholeAnswerExceedsTwelveLines(t *testing.T) {
 	var manyLines say.Lines
-	manyCauses := Answer{First: []*say.Text{say.New("%s", "first")}, Try: []string{"heal"}}
+	manyCauses := whycause.Answer{First: []*say.Text{say.New("%s", "first")}, Try: []string{"heal"}}
 	for i := range 100 {
 		manyLines.Linef("%s", fmt.Sprint("line ", i))
-		manyCauses.Because(Cause{Text: say.New("%s", fmt.Sprint("line ", i))})
+		manyCauses.Because(whycause.Cause{Text: say.New("%s", fmt.Sprint("line ", i))})
 	}
-	for want, a := range map[int]Answer{maxCauses + 2: manyCauses, maxLines: {Plain: &manyLines, Try: []string{"heal"}}} {
+	for want, a := range map[int]whycause.Answer{maxCauses + 2: manyCauses, maxLines: {Plain: &manyLines, Try: []string{"heal"}}} {
 		short, whole := a.String(), say.English(a.Whole())
-		if lines(short) != want || !strings.HasSuffix(short, "\ntry       heal\n") || !strings.Contains(whole, "99") {
+		if strings.Count(short, "\n") != want || !strings.HasSuffix(short, "\ntry       heal\n") || !strings.Contains(whole, "99") {
 			t.Errorf("the short answer is\n%s\nand the whole one is\n%s", short, whole)
 		}
 	}
@@ -77,18 +81,18 @@ func TestTheWholeAnswerExistsOnlyIfItSaysMore(t *testing.T) {
 	var facts say.Lines
 	facts.Linef("%s", "fact")
 	for name, c := range map[string]struct {
-		answer   Answer
+		answer   whycause.Answer
 		hasCause bool
 		want     string
 	}{
-		"no facts":             {Answer{First: first, Ground: ground}, true, ""},
-		"facts":                {Answer{First: first, Ground: ground, Facts: facts}, false, "f\nbecause   g\n\nfact\n"},
-		"it is whole":          {Answer{First: first, Facts: facts, IsWhole: true}, false, ""},
-		"facts with a ground":  {Answer{First: first, Ground: ground, Facts: facts, FactsHaveGround: true}, false, "f\n\nfact\n"},
-		"the same and a cause": {Answer{First: first, Ground: ground, Facts: facts, FactsHaveGround: true}, true, "f\nbecause   g\n          but c\n\nfact\n"},
+		"no facts":             {whycause.Answer{First: first, Ground: ground}, true, ""},
+		"facts":                {whycause.Answer{First: first, Ground: ground, Facts: facts}, false, "f\nbecause   g\n\nfact\n"},
+		"it is whole":          {whycause.Answer{First: first, Facts: facts, IsWhole: true}, false, ""},
+		"facts with a ground":  {whycause.Answer{First: first, Ground: ground, Facts: facts, FactsHaveGround: true}, false, "f\n\nfact\n"},
+		"the same and a cause": {whycause.Answer{First: first, Ground: ground, Facts: facts, FactsHaveGround: true}, true, "f\nbecause   g\n          but c\n\nfact\n"},
 	} {
 		if c.hasCause {
-			c.answer.Because(Cause{Text: say.New("%s", "c")})
+			c.answer.Because(whycause.Cause{Text: say.New("%s", "c")})
 		}
 		if got := say.English(c.answer.Whole()); got != c.want || !strings.Contains(c.answer.String(), "because") && c.answer.Ground != nil {
 			t.Errorf("%s: the short answer is %q, and the whole one is %q, want %q", name, c.answer.String(), got, c.want)
@@ -112,9 +116,9 @@ func TestAShortAnswerCutsItsCausesAndThenItsFirstRow(t *testing.T) {
 		for range c.firstLines {
 			first.Linef("%s", "first")
 		}
-		a := Answer{Plain: &first}
+		a := whycause.Answer{Plain: &first}
 		for range c.causes {
-			a.Because(Cause{Text: say.New("%s", long)})
+			a.Because(whycause.Cause{Text: say.New("%s", long)})
 		}
 		for range c.nextLines {
 			a.Next = append(a.Next, say.New("%s", strings.ToUpper(long)))
@@ -129,7 +133,7 @@ func TestAShortAnswerCutsItsCausesAndThenItsFirstRow(t *testing.T) {
 func TestARowWrapsAfterColumn72(t *testing.T) {
 	word := strings.Repeat("w", 60)
 	for last, want := range map[string]string{"a": " a\n", "ab": "\n          ab\n"} {
-		a := Answer{First: []*say.Text{say.New("%s", "f"), say.New("%s", "g")}, Try: []string{word + " " + last}}
+		a := whycause.Answer{First: []*say.Text{say.New("%s", "f"), say.New("%s", "g")}, Try: []string{word + " " + last}}
 		if got := a.String(); got != "f; g\ntry       "+word+want {
 			t.Errorf("the answer is %q", got)
 		}
@@ -137,10 +141,10 @@ func TestARowWrapsAfterColumn72(t *testing.T) {
 }
 
 func TestTheCauseThatDecidesComesFirst(t *testing.T) {
-	of := func(kind Kind, text string) Cause { return Of(kind, 1, say.New("%s", text)) }
-	down, cut, effect := of(Down, "down"), of(Link, "cut"), of(Quorum, "effect")
-	root, aside := Ranked(Root, of(Alone, "root"))[0], Ranked(Aside, cut)[0]
-	type causes = []Cause
+	of := func(kind whycause.Kind, text string) whycause.Cause { return whycause.Of(kind, 1, say.New("%s", text)) }
+	down, cut, effect := of(whycause.Down, "down"), of(whycause.Link, "cut"), of(whycause.Quorum, "effect")
+	root, aside := whycause.Ranked(whycause.Root, of(whycause.Alone, "root"))[0], whycause.Ranked(whycause.Aside, cut)[0]
+	type causes = []whycause.Cause
 	for name, c := range map[string]struct {
 		causes, repaired causes
 		ground           *say.Text
@@ -153,7 +157,7 @@ func TestTheCauseThatDecidesComesFirst(t *testing.T) {
 		"a repaired aside":        {causes{down, aside, root}, causes{cut}, nil, "because root cut down"},
 		"a repair of a new fault": {causes{effect}, causes{cut, down}, nil, "because cut effect"},
 	} {
-		a := Answer{Ground: c.ground, IsWhole: true}
+		a := whycause.Answer{Ground: c.ground, IsWhole: true}
 		a.Because(c.causes...)
 		a.Repairs(c.repaired)
 		if got := strings.Join(strings.Fields(a.String()), " "); got != c.want {

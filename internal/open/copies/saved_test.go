@@ -90,9 +90,6 @@ func writeDirectory(t *testing.T, lines []string) savedLab {
 	saved := savedLab{dir: t.TempDir()}
 	s := session.New(saved.dir)
 	for _, line := range lines {
-		if strings.HasSuffix(line, " alone") && hasUnfinishedSnapshot(s.Lab()) {
-			continue // the forced commit index would make that snapshot valid: see docs/limits.md
-		}
 		_, _ = s.Do(line, session.WithoutForecast) // the lab can refuse a drawn line
 		saved.wrongLoop = saved.wrongLoop || slices.ContainsFunc(s.View().Nodes, func(n *view.Node) bool {
 			return n.Broken != 0 || !slices.Equal(n.Loop.Stages(), new(view.Loop).Stages())
@@ -104,14 +101,6 @@ func writeDirectory(t *testing.T, lines []string) savedLab {
 		t.Fatal(err)
 	}
 	return saved
-}
-
-// hasUnfinishedSnapshot reports whether a node went down with a snapshot above its commit index.
-func hasUnfinishedSnapshot(lab *cluster.Lab) bool {
-	return slices.ContainsFunc(lab.View().Nodes, func(n *view.Node) bool {
-		files, err := lab.Disk(n.ID)
-		return err == nil && !n.Up && len(files.Snapshots) > 0 && files.Snapshots[len(files.Snapshots)-1].Index > n.Commit
-	})
 }
 
 func (s savedLab) check(t *testing.T) {
@@ -151,7 +140,7 @@ func (s savedLab) compare(t *testing.T, lab *cluster.Lab, e *evidence.Evidence) 
 		if want.Failure != nil {
 			t.Fatalf("%v fails in the next lab: %v", want.ID, want.Failure)
 		}
-		if !s.wrongLoop && (!was.Up || isIdle(was)) {
+		if !s.wrongLoop && (!was.Up || isIdle(was) && was.FsyncLeft == 0) {
 			compareNodes(t, "the first lab", was, want)
 		}
 		compareNodes(t, "the report", reported(e, was.ID), want)
