@@ -37,6 +37,10 @@ func (l *processes) deliver(i int) error {
 	switch to.stepped.Deliver(msg) {
 	case debuggee.Received:
 		return l.virtualTime.deliver(i)
+	case debuggee.ReceiverCrashed:
+		l.net.Remove(i)
+		l.updateMember(to, nil)
+		l.lost(msg, say.New("%v has crashed before its raft got it", msg.To), true)
 	case debuggee.SenderPaused:
 		l.net.Remove(i)
 		l.lost(msg, debuggee.SayPaused(msg.To, msg.From), false)
@@ -70,6 +74,7 @@ func (l *Lab) ProgramWarnings(at int) []*say.Text {
 	members := newestConfig(v)
 	all := slices.Concat(l.processes.cluster.HandlerPanics(at), l.processes.cluster.Gaps(at, members.Has))
 	all = append(all, say.Each(l.processes.cluster.Repeats(at), debuggee.Repeat.Say)...)
+	all = append(all, pendingCrashes(v)...)
 	for _, n := range v.Nodes {
 		if halt := nodefacts.Halt(n); halt != nil && members.Has(n.ID) {
 			all = append(all, halt)

@@ -20,6 +20,9 @@ func (l *Lab) Crash(id view.NodeID, power bool) error {
 	if err != nil {
 		return err
 	}
+	if m.stepped != nil {
+		setLine(&l.recorder.ChangeTiming().CrashedBefore, id, m.stepped.HeldAt())
+	}
 	return l.crash(m, power)
 }
 

@@ -4,6 +4,7 @@ import (
 	"reflect"
 
 	"raftviz/cluster/say"
+	"raftviz/cluster/view"
 )
 
 // programUse says whether a command works if the nodes are processes of a user's program. Each value but the first is a reason
@@ -24,7 +25,7 @@ const (
 var programRefusals = map[programUse]say.Word{
 	needsDisk:         "raftviz does not know the files of a program",
 	needsOwnNode:      "this needs raftviz's own node, and a program does only what its source says",
-	needsStages:       `a program has no named stages; "stage N COUNT" runs some statements, and "crash N" then kills it`,
+	needsStages:       `a program has no named stages; give a line, as in "crash 2 at raft.go:131"`,
 	needsRequest:      "raftexample's REST API has no request for this",
 	needsReplays:      "this replays raftviz's own nodes, and not a program",
 	needsOtherCluster: "this needs a live cluster or a lab from data directories, and not a program",
@@ -38,6 +39,9 @@ func (c Command) CheckProgram() error {
 		return say.Errorf("%s: %s", c.Spec.Name, programRefusals[c.Spec.programs])
 	}
 	for _, p := range c.Spec.Params {
+		if _, isLine := c.Args[p.key()].(view.Source); isLine {
+			continue
+		}
 		if value := c.Args[p.key()]; p.programs != 0 && value != nil && !reflect.ValueOf(value).IsZero() {
 			return say.Errorf(`%s: "%s" is not possible here; %s`, c.Spec.Name, p.key(), programRefusals[p.programs])
 		}

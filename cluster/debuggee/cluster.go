@@ -33,6 +33,8 @@ type Cluster struct {
 	Exits map[view.NodeID]*Exit
 	// UserCalls are the requests of the command "http".
 	UserCalls []*Call
+	// Crashes has the planned crashes that have not happened.
+	Crashes map[Moment]*Crash
 	proposals
 	labels      labels
 	realEntries realEntries
@@ -51,7 +53,7 @@ func NewCluster(p *Program) (*Cluster, error) {
 	}
 	return &Cluster{
 		Program: p, Host: host, Forms: p.Requests(), labels: newLabels(), sent: map[int]json.RawMessage{},
-		Exits: map[view.NodeID]*Exit{}, proposals: newProposals(), lines: linelog.NewRecorder(p.Lines),
+		Crashes: map[Moment]*Crash{}, Exits: map[view.NodeID]*Exit{}, proposals: newProposals(), lines: linelog.NewRecorder(p.Lines),
 		transports: transports{setups: map[view.NodeID]wire.Transport{}},
 	}, nil
 }
@@ -65,12 +67,13 @@ func (c *Cluster) EndStep(step int) {
 
 // Launch starts a process, and waits until its loop waits for a Ready. If it does not get there, the result has an Err.
 func (c *Cluster) Launch(place Place) (*Process, error) {
-	place.Thresholds = c.Thresholds
+	crash := c.crashOf(place.ID)
+	place.Thresholds, place.Halt = c.Thresholds, crash.haltOrNone()
 	pipe, err := c.Start(place)
 	if err != nil {
 		return nil, err
 	}
-	p := &Process{Cluster: c, id: place.ID, pipe: pipe, proposed: map[string][][]byte{}}
+	p := &Process{Cluster: c, id: place.ID, pipe: pipe, crash: crash, halting: crash, proposed: map[string][][]byte{}}
 	p.Do(wire.Command{Kind: wire.Start})
 	switch start := p.Peek(); {
 	case p.err != nil:

@@ -36,6 +36,9 @@ type Process struct {
 	isDismissed bool
 	// stack has the calls in which the loop was at the end of the last Run, if it was still running.
 	stack string
+	// crash is the plan that the process has, nil for none. halting is the last one that it has got: a timer can have reached
+	// its line just before it was cancelled.
+	crash, halting *Crash
 
 	clients
 	// proposed has the labels of the proposals that are not in a log or a Ready yet, by their real data, oldest first.
@@ -52,6 +55,7 @@ func (p *Process) Do(c wire.Command) {
 	}
 	var notes []*wire.Note
 	c.Connected, c.LaterSeconds = p.connected(), p.LaterSeconds
+	c.Halt, c.IsHidden = p.newHalt(), p.isComparing
 	notes, p.err = p.pipe.Exchange(c)
 	p.Exits[p.id], _ = errors.AsType[*Exit](p.err)
 	for _, n := range notes {
@@ -59,6 +63,9 @@ func (p *Process) Do(c wire.Command) {
 		case wire.Unsupported:
 			p.err = Unsupported(n.Text)
 			p.Unsupported = p.err
+			continue
+		case wire.Halted, wire.HaltedAtMark:
+			p.crashAsPlanned(n.Kind == wire.HaltedAtMark)
 			continue
 		case wire.Answer:
 			p.answered(n.Response)
@@ -129,6 +136,8 @@ const (
 	SenderRemoved
 	// SenderPaused means that the program has called Pause or CutPeer.
 	SenderPaused
+	// ReceiverCrashed means that a planned crash has come before raft got the message.
+	ReceiverCrashed
 )
 
 // Deliver gives a message to the program's transport.
@@ -141,6 +150,8 @@ func (p *Process) Deliver(m *view.Message) Delivery {
 	}
 	p.Do(wire.Command{Kind: wire.Step, Peer: uint64(m.From), Message: p.sent[m.ID]})
 	switch {
+	case p.Crashed() != nil && !p.has(wire.Step):
+		return ReceiverCrashed
 	case p.has(wire.Reject):
 		return SenderRemoved
 	case p.has(wire.Discard):

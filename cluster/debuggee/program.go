@@ -115,6 +115,7 @@ type Place struct {
 	ID, LastPeer view.NodeID
 	Joins        bool
 	Thresholds   Thresholds
+	Halt         wire.Halt
 }
 
 // Pipe leads to a process.

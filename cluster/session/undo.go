@@ -38,6 +38,9 @@ func (s *Session) undo(command.Args) (say.Sayer, error) {
 	if err := b.checkReplayable("undo"); err != nil {
 		return nil, err
 	}
+	if b.endsWithCrash() {
+		return s.undoCrash(b)
+	}
 	last, before := b.lastCommand()
 	if len(last) == 0 && len(b.lab.Given().Commands) > 0 {
 		return nil, say.Errorf(`undo: "given" is a part of step 0; a new "given" replaces it`)
@@ -51,7 +54,7 @@ func (s *Session) undo(command.Args) (say.Sayer, error) {
 		undone.commands = append(undone.commands, done.again(begin))
 		begin = done.end - 1
 	}
-	if b.automatic && b.parent != nil && before == b.fork {
+	if b.automatic && b.parent != nil && before == b.fork && b.crash == nil {
 		undone.on, undone.removed = b.parent, b
 		if err := s.drop(b); err != nil {
 			return nil, err
@@ -71,7 +74,7 @@ func (s *Session) CanUndo() bool {
 	if b == nil {
 		return false
 	}
-	hasCommand := b.newest() > 0 && len(b.done) > 0
+	hasCommand := b.newest() > 0 && len(b.done) > 0 || b.endsWithCrash()
 	isUsers := !b.ofLesson && !b.isUntouched()
 	return hasCommand && isUsers && !b.keepsFiles && b.checkReplayable("undo") == nil
 }
@@ -147,6 +150,9 @@ func (s *Session) cut(b *branch, last int) error {
 	}
 	old := b.lab
 	b.lab, b.done, b.fork = shorter.lab, shorter.done, min(b.fork, last)
+	if b.crash != nil && last < b.crash.step {
+		b.crash = nil
+	}
 	if len(b.done) < b.repeated.done {
 		b.repeated = repeated{} // the user has taken one of them back
 	}

@@ -29,7 +29,7 @@ func raftexampleItems(m *Model) []Item {
 	if m.raftexample == nil || !mayStartPrograms(m.role) {
 		return nil
 	}
-	it := Item{Does: m.T("etcd's raftexample"), Line: m.T("the real program, line by line, with five tours"), Act: offerExample}
+	it := Item{Does: m.T("etcd's raftexample"), Line: m.T("the real program, line by line, with six tours"), Act: offerExample}
 	if runs := findScreen(m, (*Model).runsExample); runs != nil {
 		it.Act = func(m *Model) {
 			returnTo(runs)(m)

@@ -75,13 +75,47 @@ func (t *lineTour) start(m *Model) {
 	}
 	m.Pause()
 	hadWork := m.hasWork()
-	m.runLines(t.scene, !hadWork, func(Outcome) {
+	run := func(lines []string, then func()) {
+		m.runLines(lines, !hadWork, func(Outcome) { then() }, session.WithoutOutput, session.WithoutBreakpoints)
+	}
+	run(t.scene, func() {
 		first := 0
 		if len(t.scene) > 1 {
 			first = m.at + 1
 		}
-		m.runLines(t.action, !hadWork, func(Outcome) { t.showFirstStop(m, first) }, session.WithoutOutput)
-	}, session.WithoutOutput)
+		run(append(m.linesToNameTour(), t.action...), func() { t.showFirstStop(m, first) })
+	})
+}
+
+// linesToNameTour returns the commands that give the shown branch the name of a tour. They delete the branch of the last tour,
+// unless the user has changed it.
+func (m *Model) linesToNameTour() (lines []string) {
+	taken := map[string]bool{}
+	for _, b := range m.state.Branches {
+		if b.Name == m.tourBranch {
+			lines = append(lines, "delete-branch "+b.Name)
+		} else {
+			taken[b.Name] = true
+		}
+	}
+	name := "tour"
+	for i := 2; taken[name]; i++ {
+		name = "tour-" + strconv.Itoa(i)
+	}
+	return append(lines, "rename-branch "+m.state.Branch.Name+" "+name)
+}
+
+// noteChangeOfTour makes the branch of the last tour the user's own, if a command has changed it.
+func (m *Model) noteChangeOfTour(before []session.Branch) {
+	newestIn := func(branches []session.Branch) int {
+		if i := slices.IndexFunc(branches, func(b session.Branch) bool { return b.Name == m.tourBranch }); i >= 0 {
+			return branches[i].Newest
+		}
+		return -1
+	}
+	if m.tourBranch != "" && newestIn(before) != newestIn(m.state.Branches) {
+		m.tourBranch = ""
+	}
 }
 
 // showFirstStop finds the lines of the stops, from a step on.
@@ -97,7 +131,7 @@ func (t *lineTour) showFirstStop(m *Model, step int) {
 		}
 		run.lines, step = append(run.lines, later[i]), later[i].Step
 	}
-	m.tour = run
+	m.tour, m.tourBranch = run, m.state.Branch.Name
 	m.tour.showStop(m)
 }
 
@@ -132,11 +166,27 @@ func (r *tourRun) move(m *Model, by int) {
 		r.showStop(m)
 		return
 	}
+	r.finish(m)
+}
+
+// leave is what esc does in a tour. The first press only says what the next one does.
+func (r *tourRun) leave(m *Model) {
+	warning := m.F("Press %s again to end the tour, or %s for its next stop.", m.KeyOf(keyaction.Leave), m.KeyOf(keyaction.Step))
+	if m.status.Note == warning {
+		r.finish(m)
+		return
+	}
+	m.ClearStatus()
+	m.explain(warning)
+}
+
+// finish ends the tour, and shows its last step.
+func (r *tourRun) finish(m *Model) {
 	next := r.next
 	r.close()
 	m.returnToNewest(func(m *Model) {
 		m.ClearStatus()
-		m.explain(subject.Sentences(m.T("The tour has ended."), next(m), m.F(":%s has five tours.", examplesWord)))
+		m.explain(subject.Sentences(m.T("The tour has ended."), next(m), m.F(":%s has six tours.", examplesWord)))
 	})
 }
 

@@ -177,7 +177,11 @@ func (m *Model) returnToNewest(then Action) {
 
 func (m *Model) tellLine(lead string) {
 	m.ClearStatus()
+	m.transit.pictures = nil // they are of earlier steps, which have no walk
 	caption := subject.Sentences(lead, subject.Sentences(walkpane.Caption(m.Frame())...))
+	if fatal := m.tellFatalLine(); fatal != "" {
+		caption = subject.Sentences(fatal, lead)
+	}
 	m.explain(cmp.Or(m.tour.caption(m), caption, m.F("%v runs line %d next.", m.walk.node, m.walk.line.Line)))
 	m.walk.caption = m.status.Note
 }
@@ -186,6 +190,10 @@ func (m *Model) tellLine(lead string) {
 func leaveWalk(m *Model) {
 	if m.selectsIn(frame.SourcePane) {
 		m.cursors[frame.SourcePane] = frame.Item{}
+		return
+	}
+	if m.isTouring() {
+		m.tour.leave(m)
 		return
 	}
 	m.walk.isOpen, m.zoom = false, false
@@ -284,8 +292,8 @@ func (m *Model) runToLine(id view.NodeID, lead string, find func() *linelog.Line
 		case line != nil:
 			m.openWalk(id, line, cmp.Or(m.nameStop(m.breakpointAt(id, line)), lead))
 		case !m.trace.step(newest).View.Node(id).Up:
-			m.ShowError(m.F("%v runs no further line, because it is down; %s goes back, and %s selects another node",
-				id, m.KeyOf(keyaction.PreviousLine), m.KeyOf(keyaction.NextNode)))
+			m.ShowError(m.F("%v runs no further line, because it is down; %s restarts it, %s goes back, and %s selects another node",
+				id, m.KeyOf(keyaction.Restart), m.KeyOf(keyaction.PreviousLine), m.KeyOf(keyaction.NextNode)))
 		case newest-start >= maxWalkSteps:
 			m.ShowError(m.F("%v has not come to such a line in %s", id, m.steps(maxWalkSteps)))
 		case m.Past():
@@ -365,11 +373,15 @@ func (m *Model) walkHints() []frame.Hint {
 		leave.Does = m.Within("key", "back")
 		return slices.Concat([]frame.Hint{m.hintFor(keyaction.Inspect, m.Within("key", "go there")), stop}, m.Hints(keyaction.NextLine, keyaction.Calls), []frame.Hint{leave})
 	}
-	keys := []keyaction.ID{keyaction.NextLine, keyaction.PreviousLine, keyaction.StepOver, keyaction.StepOut, keyaction.Calls}
-	if m.otherEnd() != nil {
-		return append(m.Hints(slices.Insert(keys, 1, keyaction.ID(keyaction.FollowSend))...), leave)
+	if m.walk.line.IsFatal && !m.Past() {
+		return append(m.Hints(keyaction.Restart, keyaction.Undo, keyaction.PreviousLine, keyaction.Calls), leave)
 	}
-	return append(m.Hints(keys...), stop, leave)
+	keys := slices.Concat(m.Hints(keyaction.NextLine, keyaction.PreviousLine), []frame.Hint{m.hintFor(keyaction.Crash, m.T("crash here"))},
+		m.Hints(keyaction.StepOver, keyaction.Calls))
+	if m.otherEnd() != nil {
+		return append(slices.Insert(keys, 1, m.Hints(keyaction.FollowSend)...), leave)
+	}
+	return append(keys, stop, leave)
 }
 
 // keyAfterRequest names the keys that go on after a request or a start. A program also has the lines of these.

@@ -84,7 +84,7 @@ func homeItems(m *Model) []Item {
 	hidden := max(len(others)-1, 0)
 	more := Item{Does: m.T("Examples"), Line: m.T("a put, a snapshot, a crash, raftexample and more"), Act: func(m *Model) { openExamples(m, others[:hidden]...) }}
 	if m.runsExample() {
-		more.Line = m.T("five tours of raftexample, and more")
+		more.Line = m.T("six tours of raftexample, and more")
 	}
 	if hidden > 0 {
 		more.Does = m.T("Examples and more")

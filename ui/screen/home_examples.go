@@ -140,6 +140,9 @@ func openExamples(m *Model, further ...Item) {
 			items = slices.Concat([]Item{{Does: m.Say(toursTitle), IsHeading: true}}, tourItems(m), []Item{{Does: m.T("on raftviz's own nodes"), IsHeading: true}})
 		}
 		for _, e := range examples {
+			if isModel := e.view == "inside"; isModel && m.runsExample() { // the tours show the real program
+				continue
+			}
 			items = append(items, Item{Does: m.Say(e.title), Line: examplesWord + " " + e.name, Act: showExample(e.name)})
 		}
 		return append(items, further...)

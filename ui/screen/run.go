@@ -119,7 +119,7 @@ func (m *Model) loop(ctx context.Context, options ...tea.ProgramOption) error {
 		err = cmp.Or(err, served.closePorts())
 	}
 	failed := s.Err()
-	if wasNotAsked := s.Top().interrupted || err != nil; wasNotAsked && failed == nil {
+	if wasNotAsked := s.Top().interrupted || err != nil || s.hasPanicked(); wasNotAsked {
 		s.rescue(os.Stderr)
 	}
 	for _, other := range s.open {

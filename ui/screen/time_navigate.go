@@ -52,12 +52,14 @@ func lookAtNewest(m *Model) {
 // undo takes back the last command. If the lab plays, it pauses first, because it would make the same steps again.
 func undo(m *Model) {
 	m.Pause()
+	branch := m.state.Branch.Name
 	m.Begin("undo", func(out Outcome) {
 		m.report(out, 0)
 		if out.Err != nil {
 			return
 		}
 		m.status = frame.Status{Line: out.Line, Note: m.joined(strings.TrimSpace(m.Say(out.Output)), m.F("%s runs it again", m.KeyOf(keyaction.Redo)))}
+		m.returnToOrigin(branch)
 	})
 }
 

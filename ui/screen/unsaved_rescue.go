@@ -3,13 +3,19 @@ package screen
 import (
 	"fmt"
 	"io"
+	"slices"
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/session"
 	"raftviz/ui/screen/rescued"
 )
 
-// This file saves the user's work if the program ends without asking them: after ctrl-c or a signal.
+// This file saves the user's work if the program ends without asking them: after ctrl-c, a signal or a panic.
+
+// hasPanicked reports whether a bug has ended the program.
+func (s *Screens) hasPanicked() bool {
+	return slices.ContainsFunc(s.open, func(m *Model) bool { return m.crash.Err() != nil })
+}
 
 // rescue saves the unsaved branches of each screen, and writes a line about each to out. The program must have ended.
 func (s *Screens) rescue(out io.Writer) {

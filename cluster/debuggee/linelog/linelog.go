@@ -53,6 +53,9 @@ type Line struct {
 	Goroutine, Call, Depth int
 	// LeftOut counts the lines that have run since the last recorded one.
 	LeftOut int
+	// Nth counts the runs of this line in its process. IsFatal is set if a planned crash has ended the process before it.
+	Nth     int32
+	IsFatal bool
 
 	// number grows with each line of a node.
 	number int

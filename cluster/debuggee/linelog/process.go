@@ -46,6 +46,7 @@ func (p *process) addRun(run wire.Run, step int) {
 	}
 	if run.IsListed {
 		l.Goroutine, l.Depth, l.LeftOut = run.Goroutine, run.Depth, run.LeftOut
+		l.Nth, l.IsFatal = run.Nth, run.Halts
 		p.node.log.Lines = append(p.node.log.Lines, l)
 		p.prepareSend(l, run.Offer)
 	}

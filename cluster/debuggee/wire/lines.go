@@ -8,6 +8,18 @@ const LinesVariable = "RAFTVIZ_LINES"
 // RanLines is the kind of a note with Lines.
 const RanLines Kind = "lines"
 
+// Halt makes a process stand still before the Count-th run of a line from now on. Place is as in Site. The zero value is no plan.
+type Halt struct{ Place, Count int }
+
+// HaltVariable is the variable of the environment with the two numbers of a Halt. A start runs lines before the first command.
+const HaltVariable = "RAFTVIZ_HALT"
+
+// These are the kinds of the note that a process has reached its Halt. With HaltedAtMark, the Ready loop has not begun its statement.
+const (
+	Halted       Kind = "halted"
+	HaltedAtMark Kind = "halted-at-mark"
+)
+
 // MaxRuns is the number of runs of one site that a command records. It only counts the others.
 const MaxRuns = 8
 
@@ -16,7 +28,9 @@ const MaxListedKeys = 1000
 
 // Site is a place in the user's module at which the program tells the agent that it runs. The program has the sites as JSON.
 type Site struct {
-	Number   int
+	Number int
+	// Place is the Number of the first site in the same line.
+	Place    int
 	File     string `json:"-"`
 	Line     int    `json:"-"`
 	Function string `json:"-"`
@@ -111,6 +125,9 @@ type Run struct {
 	Depth     int `json:"d,omitempty"`
 	// IsListed is set for a line. Other runs only bring values.
 	IsListed bool `json:"l,omitempty"`
+	// Nth counts the runs of the line in this process, also those that are not listed. Halts is set for the run of a Halt.
+	Nth   int32 `json:"t,omitempty"`
+	Halts bool  `json:"h,omitempty"`
 	// LeftOut counts the lines since the last listed run.
 	LeftOut int `json:"n,omitempty"`
 	// Values has a text for each local variable, and then for each operand.

@@ -54,6 +54,7 @@ func recordLines(f *goFile, p *packageFacts, sites *[]*wire.Site) {
 			l.declared(function)
 		}
 	}
+	setPlaces((*sites)[first:])
 	var tail strings.Builder
 	if len(*sites) > first {
 		table, _ := json.Marshal((*sites)[first:]) // it has only plain data
@@ -65,6 +66,17 @@ func recordLines(f *goFile, p *packageFacts, sites *[]*wire.Site) {
 		fmt.Fprintf(&tail, "; %s.Global(%q, &%s)", agentName, p.prefix+name, name)
 	}
 	f.insertions = append(f.insertions, insertion{len(f.text), rankOpen, tail.String() + " }\n"})
+}
+
+// setPlaces sets Place in the sites of one file.
+func setPlaces(sites []*wire.Site) {
+	places := map[int]int{}
+	for _, s := range sites {
+		if _, isKnown := places[s.Line]; !isKnown {
+			places[s.Line] = s.Number
+		}
+		s.Place = places[s.Line]
+	}
 }
 
 func (l liner) declared(d *ast.FuncDecl) {

@@ -55,6 +55,7 @@ func (h *Host) startProcess(place debuggee.Place, dir string) (*process, error) 
 		thresholds = fmt.Sprint(t.Snapshot, t.CatchUp)
 	}
 	cmd.Env = append(cmd.Env, debuggee.ThresholdsVariable+"="+thresholds)
+	cmd.Env = append(cmd.Env, fmt.Sprintf("%s=%d %d", wire.HaltVariable, place.Halt.Place, place.Halt.Count))
 	var g *procgroup.Group
 	err := cmp.Or(err1, err2, err3)
 	if err == nil {

@@ -26,8 +26,12 @@ var (
 	patience time.Duration
 )
 
-// Connect begins to serve raftviz.
-func Connect() {
+// Connect begins to serve raftviz. A further call does nothing.
+func Connect() { connecting.Do(beginToServe) }
+
+var connecting sync.Once
+
+func beginToServe() {
 	for _, fd := range []int{wire.CommandsFD, wire.NotesFD, wire.OutputFD} {
 		syscall.CloseOnExec(fd)
 	}
@@ -56,6 +60,7 @@ func serve(commands <-chan wire.Command, output *os.File) {
 		laterSeconds.Store(int64(c.LaterSeconds))
 		anchorDeadlines()
 		connect(c.Connected)
+		planHalt(c)
 		do(c)
 		asking.Store(0)
 		reportBlocking()
@@ -72,7 +77,9 @@ func do(c wire.Command) {
 	case wire.Start:
 		clientPort, patience = c.Port, time.Duration(c.PatienceMillis)*time.Millisecond
 		awaitPause(startPatience)
-		awaitHandler()
+		if !isHalted() {
+			awaitHandler()
+		}
 		holdsNaps.Store(true)
 	case wire.Take:
 		spawn(func() { node().Do(c) })

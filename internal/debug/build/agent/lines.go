@@ -46,6 +46,8 @@ type site struct {
 	wire.Site
 	// runs counts the runs in this command.
 	runs int
+	// runsOfLine counts those of all sites of the line in this process. Only the site at Place has it.
+	runsOfLine int32
 	// The first run shows whether a call gets a map, and whether a range is over a channel.
 	isSeen, passesMap, hasChannel bool
 }
@@ -72,8 +74,8 @@ type Frame struct {
 	// listed is the number of the run at site, 0 if it is not listed. operands has its values.
 	listed   int
 	operands []string
-	// listsNext is set if See must list its run.
-	listsNext bool
+	// listsNext is set if See must list its run, and haltsNext if it must not return.
+	listsNext, haltsNext bool
 	// writes is the statement that runs. It is suspended while the frame is in a call of the user's module.
 	writes      *site
 	isSuspended bool
@@ -161,8 +163,14 @@ func (f *Frame) reach(number int) bool {
 	linesMu.Lock()
 	s := sites[number]
 	hasMoved, f.writes, f.isSuspended = true, nil, false
+	if isHalted() {
+		linesMu.Unlock()
+		select {}
+	}
 	f.isAfterTick = s.IsMuted || f.isAfterTick && s.IsHead
-	f.next, f.listsNext = s, !f.isMuted() && !s.IsHeld && s.count()
+	isLine := !f.isMuted() && !s.IsHeld
+	f.haltsNext = isLine && s.countLine()
+	f.next, f.listsNext = s, f.haltsNext || isLine && s.count()
 	needsValues := f.listsNext || f.listed != 0 || s.IsHeld
 	if needsValues || !s.isSeen || s.hasChannel || len(f.ends) > 0 {
 		return true
@@ -205,6 +213,9 @@ func (f *Frame) See(addresses ...any) {
 	} else {
 		f.listed = 0
 	}
+	if f.haltsNext {
+		f.haltHere()
+	}
 	f.site, f.writes, f.addresses = s, s, addresses
 	r.lookForPassedMap(s, addresses)
 	f.beginChannels(r)
@@ -233,6 +244,7 @@ func (f *Frame) record(r *reader, run wire.Run, s *site, addresses []any) {
 	}
 	if s != nil && f.listsNext {
 		run.IsListed, run.Goroutine, run.Depth = true, f.thread.number, f.depth
+		run.Nth, run.Halts = sites[s.Place].runsOfLine, f.haltsNext
 		f.listed, leftOut = runCount, 0
 	}
 	unsent = append(unsent, run)

@@ -45,7 +45,12 @@ func awaitPause(limit time.Duration) {
 		select {
 		case line := <-paused:
 			awaitRest()
-			write(wire.Note{Kind: wire.Paused, Line: line})
+			if !isHalted() {
+				write(wire.Note{Kind: wire.Paused, Line: line})
+			}
+			return
+		case <-halted:
+			awaitRest()
 			return
 		case <-blocks:
 			if awaitRest(); isLoopBlocked() && len(paused) == 0 {

@@ -56,6 +56,7 @@ var looks = [...]struct {
 	view.Campaigned:        {commandGlyph, noSign, idle, noTerm},
 	view.TimeoutSet:        {commandGlyph, noSign, idle, "ElectionTimeout"},
 	view.Armed:             {commandGlyph, noSign, notable, "CrashAt"},
+	view.CrashPlanned:      {commandGlyph, noSign, notable, noTerm},
 	view.DiskArmed:         {commandGlyph, noSign, notable, "FailDiskAt"},
 	view.ClockSet:          {commandGlyph, noSign, notable, "ClockSkew"},
 	view.DiskSet:           {commandGlyph, noSign, notable, "FsyncTicks"},

@@ -27,6 +27,7 @@ func (n Node) Notices() (all []Notice) {
 	if at := n.CrashAt; at != view.NoStage {
 		all = append(all, notice(paint.Bad, f.F("✗ will crash before %s", at), f.F("✗ crash at %s", at), "✗ at "+at.String()))
 	}
+	all = append(all, n.lineNotices()...)
 	if at := n.FailDiskAt; at != view.NoStage {
 		all = append(all, notice(paint.Bad, f.F("✗ its disk will fail in %s", at), f.F("✗ disk fails in %s", at), f.F("✗ disk: %s", at)))
 	}
@@ -42,6 +43,16 @@ func (n Node) Notices() (all []Notice) {
 		all = append(all, Notice{style, texts})
 	}
 	return all
+}
+
+// lineNotices returns the notice about the line of a user's program before which the node will crash.
+func (n Node) lineNotices() []Notice {
+	timing := n.f.View().Timing
+	if timing == nil || timing.PlannedCrashes[n.ID] == nil {
+		return nil
+	}
+	at := timing.PlannedCrashes[n.ID]
+	return []Notice{notice(paint.Bad, n.f.F("✗ will crash before %s", at.String()), n.f.F("✗ crash at %s", at.String()), "✗ at "+at.String(), n.f.F("✗ at :%d", at.Line))}
 }
 
 // brokenRules returns the notice of a node that breaks rules or has its own loop, and else the zero Notice.

@@ -87,6 +87,8 @@ func (v *readyView) interruption() (line int, s state) {
 		return rd.Code.Next(), v.notRun()
 	}
 	switch ran := eventOf(last, view.RanStatement); {
+	case ran != nil && eventOf(last, view.Crashed) != nil:
+		return int(ran.Count), lost
 	case ran == nil || !stopped(last):
 		return 0, done
 	case v.notRun() == needless:

@@ -25,6 +25,9 @@ func (v *readyView) walkListing(l listing) listing {
 		var changes []paint.Piece
 		if number == now.Line {
 			r.state, r.hasMark, r.isPresent = next, true, true
+			if now.IsFatal {
+				r.state, r.remark = lost, v.T("crashed here")
+			}
 		} else if line := ran[number]; line != nil {
 			r.state, r.hasMark, changes = done, true, walkpane.Changes(v.Frame, line.Changes())
 		}
@@ -66,6 +69,8 @@ func (p *steppedCode) markInnerLines(s *view.Step, statement int) {
 		case l.Call != lines[first].Call:
 		case l.Line < statement: // the loop has begun its next round
 			return
+		case l.IsFatal:
+			p.states[l.Line] = lost
 		default:
 			p.states[l.Line] = done
 		}

@@ -1,0 +1,74 @@
+package linelog
+
+import (
+	"slices"
+	"strings"
+
+	"raftviz/cluster/debuggee/wire"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// This file finds the lines before which a process can crash.
+
+// SiteAt returns a listed site of a line. at.File can be the end of a path.
+func SiteAt(t *Table, at view.Source) (*Site, error) {
+	files := t.filesNamed(at.File)
+	switch {
+	case len(files) == 0:
+		return nil, say.Errorf("no file %s of the program has a statement", say.Cut(at.File, maxValueColumns))
+	case len(files) > 1:
+		return nil, say.Errorf("%s can mean %s or %s; give more of its path", at.File, files[0], files[1])
+	}
+	var nearest *Site
+	distance := func(s *Site) int { return max(s.Line-at.Line, at.Line-s.Line) }
+	for _, s := range Listed(t) {
+		if s.File == files[0] && (nearest == nil || distance(s) < distance(nearest)) {
+			nearest = s
+		}
+	}
+	switch {
+	case nearest.Line == at.Line:
+		return nearest, nil
+	case slices.ContainsFunc(t.sites, func(s *Site) bool { return s.File == files[0] && s.Line == at.Line }):
+		return nil, say.Errorf("the real clock runs %s, so a replay could not repeat a crash there", at.String())
+	}
+	return nil, say.Errorf("no statement begins at %s; the nearest one is at %s:%d", at.String(), at.File, nearest.Line)
+}
+
+// filesNamed returns the files with a listed site that a name can mean.
+func (t *Table) filesNamed(name string) (files []string) {
+	for _, s := range Listed(t) {
+		if s.File == name {
+			return []string{name}
+		}
+		if strings.HasSuffix(s.File, "/"+name) && !slices.Contains(files, s.File) {
+			files = append(files, s.File)
+		}
+	}
+	return files
+}
+
+// ShortPlace returns the line of a site with the shortest end of its path that SiteAt accepts.
+func ShortPlace(t *Table, s *Site) view.Source {
+	parts := strings.Split(s.File, "/")
+	for i := len(parts) - 1; i > 0; i-- {
+		if name := strings.Join(parts[i:], "/"); slices.Equal(t.filesNamed(name), []string{s.File}) {
+			return view.Source{File: name, Line: s.Line}
+		}
+	}
+	return s.Source
+}
+
+// HaltAt returns the Halt before the count-th run of a site's line.
+func HaltAt(s *Site, count int) wire.Halt { return wire.Halt{Place: s.code.Place, Count: count} }
+
+// IsCase reports whether the site is a case of a select. Its send or receive has happened when a goroutine gets there.
+func (s *Site) IsCase() bool { return s.code.Case != 0 }
+
+// CountInStep returns the number of the run l among those of its line in its step, from 1. The first one is always listed.
+func (g *Log) CountInStep(l *Line) int {
+	lines := g.In(l.Step)
+	first := slices.IndexFunc(lines, func(other *Line) bool { return other.Source == l.Source })
+	return int(l.Nth-lines[first].Nth) + 1
+}

@@ -1,0 +1,141 @@
+package screen
+
+import (
+	"fmt"
+	"path/filepath"
+	"strings"
+
+	"raftviz/cluster/command"
+	"raftviz/cluster/debuggee/linelog"
+	"raftviz/cluster/session"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/caption/subject"
+	"raftviz/ui/screen/keyaction"
+)
+
+// This file crashes a user's program before the line that the walk shows, restarts it, and returns to that line.
+
+// crashOrigin is what the screen has shown before such a crash.
+type crashOrigin struct {
+	walk lineWalk
+	tour tourRun
+}
+
+// isOnSelected reports whether a line is the command with this name for the selected node, without further arguments.
+func (m *Model) isOnSelected(line, name string) bool {
+	c, err := (&command.Parser{View: m.view()}).Parse(line)
+	if err == nil {
+		c, err = c.ResolveRoles(m.view())
+	}
+	return err == nil && c.String() == fmt.Sprintf("%s %d", name, m.selected)
+}
+
+// crashesAtLine takes the place of a plain "crash N" while the walk shows a line of that node, and reports whether it does. The
+// further commands of a typed line follow it.
+func (m *Model) crashesAtLine(line string, further ...string) bool {
+	p := m.shownWalk()
+	if p == nil || m.Busy() || !m.isOnSelected(line, "crash") {
+		return false
+	}
+	m.Pause()
+	at, item := p.Line(), m.cursor(frame.SourcePane)
+	if m.selectsIn(frame.SourcePane) && item.Kind == frame.Code && int(item.Number) != at.Line {
+		place := view.Source{File: at.File, Line: int(item.Number)}
+		if at = p.Nearest(func(l *linelog.Line) bool { return l.Source == place }); at == nil {
+			m.ShowError(m.F("no run of line %d is recorded on %v; :crash %[2]d at %[3]s:%[1]d plans a crash for its next run",
+				place.Line, p.Node, filepath.Base(place.File)))
+			return true
+		}
+	}
+	if at.IsFatal {
+		m.openWalk(p.Node, at, "")
+	} else {
+		m.crashBefore(p.Node, at, further)
+	}
+	return true
+}
+
+// crashBefore crashes a node before a line that it has run, on a new branch, and opens the walk there.
+func (m *Model) crashBefore(id view.NodeID, at *linelog.Line, further []string) {
+	lab, origin := m.trace.lab, crashOrigin{m.walk, m.tour}
+	origin.walk.line = at
+	place := linelog.ShortPlace(lab.Program().Lines, at.Site)
+	line := fmt.Sprintf("crash %d at %s count %d step %d", id, command.Quote(place.String()), lab.Lines(id).CountInStep(at), at.Step)
+	m.Begin(line, func(out Outcome) {
+		forked, hasForked := out.Output.(session.Forked)
+		if m.report(out, 0); !hasForked {
+			return
+		}
+		if m.crashOrigins == nil {
+			m.crashOrigins = map[string]crashOrigin{}
+		}
+		m.crashOrigins[m.state.Branch.Name], m.cursors[frame.SourcePane] = origin, frame.Item{}
+		lines := m.logOf(id).Lines
+		m.openWalk(id, lines[len(lines)-1], strings.TrimSpace(m.Say(forked.Output)))
+		if len(further) > 0 {
+			m.runTyped(strings.Join(further, "; "), further)
+		}
+	}, session.ByKey)
+}
+
+// returnToOrigin shows the walk and the tour again, if "undo" has taken back the crash with which a branch began.
+func (m *Model) returnToOrigin(branch string) {
+	o, exists := m.crashOrigins[branch]
+	if !exists || o.walk.placeIn(&m.shown) == nil {
+		return
+	}
+	delete(m.crashOrigins, branch)
+	m.walk, m.tour = o.walk, o.tour
+	m.openWalk(o.walk.node, o.walk.line, m.T("The crash is taken back."))
+}
+
+// restartsWithWalk takes the place of "restart N" after a crash before a line, and reports whether it does. The walk begins at main.
+func (m *Model) restartsWithWalk(line string) bool {
+	if !m.recordsLines() || m.view().Timing.CrashedBefore[m.selected] == nil || !m.isOnSelected(line, "restart") {
+		return false
+	}
+	id, before := m.selected, m.at
+	m.Begin(line, func(out Outcome) {
+		m.showOutcome(out, before, false)
+		log := m.logOf(id)
+		first := log.LineAt(log.BeginningOf(m.trace.step(m.at)))
+		if out.Err == nil && first != nil {
+			m.openWalk(id, first, m.F("%v restarts from its files; %s runs the next line, and %s lists the calls.",
+				id, m.KeyOf(keyaction.NextLine), m.KeyOf(keyaction.Calls)))
+		}
+	}, session.ByKey)
+	return true
+}
+
+// tellFatalLine returns the caption of a walk at the line before which its node has crashed, "" at another line.
+func (m *Model) tellFatalLine() string {
+	id, l := m.walk.node, m.walk.line
+	if !l.IsFatal {
+		return ""
+	}
+	place := linelog.ShortPlace(m.trace.lab.Program().Lines, l.Site)
+	text := m.sayDeath(id, &place)
+	if l.IsCase() {
+		text = m.F("%v has died at %s: the select has chosen this case, but its statements have not run.", id, place.String())
+	}
+	if _, isOfKey := m.crashOrigins[m.state.Branch.Name]; isOfKey && !m.Past() {
+		return subject.Sentences(text, m.F("%s restarts it; %s returns to the line.", m.KeyOf(keyaction.Restart), m.KeyOf(keyaction.Undo)))
+	}
+	return text
+}
+
+func (m *Model) sayDeath(id view.NodeID, at *view.Source) string {
+	return m.F("%v has died before %s: this line has not run.", id, at.String())
+}
+
+// tell begins the caption with a crash before a line, if one has happened since the step `before`.
+func (p *programMode) tell(m *Model, before int) {
+	p.narrator.tell(m, before)
+	was := m.trace.step(max(min(before, m.at-1), m.trace.oldest)).View.Timing.CrashedBefore
+	for _, n := range m.view().Nodes {
+		if at := m.view().Timing.CrashedBefore[n.ID]; at != nil && at != was[n.ID] {
+			m.explain(subject.Sentences(m.sayDeath(n.ID, at), m.status.Note))
+		}
+	}
+}
