@@ -90,7 +90,7 @@ func unused(params []Param, words []string) []string {
 	var out []string
 	for _, p := range params {
 		switch {
-		case p.positional() || slices.ContainsFunc(words, p.isNamedBy):
+		case p.positional() || p.isForLine || slices.ContainsFunc(words, p.isNamedBy):
 		case p.Word != "":
 			out = append(out, p.Word)
 		default:

@@ -14,6 +14,7 @@ import (
 // aStageOrLine has a view.Stage or a view.Source as its value.
 var aStageOrLine = func() *Type {
 	t := *aStage
+	t.allowed = say.New("%s, or a line of a program", aStage.allowed)
 	t.read = func(words []string) (any, int, error) {
 		if !strings.Contains(words[0], ".go") {
 			return aStage.read(words)

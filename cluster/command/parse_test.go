@@ -16,6 +16,8 @@ func TestParseReadsEveryForm(t *testing.T) {
 		{"settle #", "settle"},
 		{"settle n1,2", "settle 1,2"},
 		{"tick n2", "tick 2"},
+		{"crash n2 step 0 at a/raft.go:131 count 2", "crash 2 at a/raft.go:131 count 2 step 0"},
+		{"crash 2 at 'my node/a.go:1'", "crash 2 at 'my node/a.go:1'"},
 		{"tick all 1", "tick all"},
 		{"deliver #41", "deliver #41"},
 		{"deliver #41 # the first", "deliver #41"},
@@ -147,7 +149,7 @@ func TestParseSaysWhatIsWrongAndWhatIsAllowed(t *testing.T) {
 		{"tick all 99999999999999999999", `tick: COUNT "99999999999999999999" is out of range; 1-100000 is allowed`},
 		{"tick all 1e3", `tick: COUNT "1e3" is not a whole number; 1-100000 is allowed`},
 		{"tick 1 2 3", `tick: unexpected "3"; usage: tick N|all [COUNT]`},
-		{"crash 2 at", `crash: STAGE is missing; usage: crash N [at STAGE] [power]`},
+		{"crash 2 at", `crash: STAGE|FILE:LINE is missing; usage: crash N [at STAGE|FILE:LINE] [count COUNT] [step STEP] [power] [cancel]`},
 		{"crash 2 at noon", `crash: at "noon" is unknown; allowed are save-snapshot, save-wal, apply-snapshot, append-storage, send, publish, trigger-snapshot, advance, load-snapshot, open-wal, read-wal, fill-storage, start-node, load-store, send-responses, report-applied`},
 		{"crash 2 power power", `crash: power is given twice; once is allowed`},
 		{"put x", `put: VALUE is missing; usage: put KEY VALUE [via N] [nowait]`},
@@ -251,4 +253,19 @@ func FuzzComplete(f *testing.F) {
 			}
 		}
 	})
+}
+
+func TestACrashAtALineRefusesWhatDoesNotFit(t *testing.T) {
+	for line, want := range map[string]string{
+		"crash 2 count 3":            `need "at FILE:LINE"`,
+		"crash 2 at send step 0":     `need "at FILE:LINE"`,
+		"crash 2 at raft.go":         "write it as raft.go:131",
+		"crash 2 at raft.go:0":       "write it as raft.go:131",
+		"crash 2 at a.go:1 cancel":   "takes only the node",
+		"crash 2 at a.go:1 count -1": "not a whole number",
+	} {
+		if _, err := Parse(line); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: the error is %v, want %q", line, err, want)
+		}
+	}
 }

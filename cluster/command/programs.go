@@ -39,8 +39,8 @@ func (c Command) CheckProgram() error {
 		return say.Errorf("%s: %s", c.Spec.Name, programRefusals[c.Spec.programs])
 	}
 	for _, p := range c.Spec.Params {
-		if _, isLine := c.Args[p.key()].(view.Source); isLine {
-			continue
+		if stage, _ := c.Args[p.key()].(view.Stage); p.Type == aStageOrLine && stage != view.NoStage {
+			p.programs = needsStages
 		}
 		if value := c.Args[p.key()]; p.programs != 0 && value != nil && !reflect.ValueOf(value).IsZero() {
 			return say.Errorf(`%s: "%s" is not possible here; %s`, c.Spec.Name, p.key(), programRefusals[p.programs])

@@ -217,7 +217,7 @@ func TestShowPrintsEveryTopic(t *testing.T) {
 		{"help", []string{"Looking and checking\n", "  crash "}},
 		{"rules", []string{"send-before-save\n  sends ", "effect: violates election-safety\n", "no-report-snapshot\n"}},
 		{"rules no-fsync", []string{"no-fsync: the node never calls fsync", "Ready.MustSync"}},
-		{"help crash", []string{"crash N [at STAGE] [power]\n", "examples\n  crash 2\n"}},
+		{"help crash", []string{"crash N [at STAGE|FILE:LINE] [count COUNT] [step STEP] [power] [cancel]\n", "examples\n  crash 2\n"}},
 	} {
 		t.Run(tt.line, func(t *testing.T) {
 			got := do(t, l, tt.line)

@@ -115,6 +115,8 @@ type Param struct {
 	since view.RaftVersion
 	// isThreshold is set for a setting that replaces a value of raftexample as soon as the user gives it.
 	isThreshold bool
+	// isForLine is set if only a crash at a line has the argument. Completion leaves it out, because it fits no stage.
+	isForLine bool
 }
 
 // key returns the argument's name in Args.

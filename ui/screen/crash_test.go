@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -12,6 +13,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/cluster/session"
+	"raftviz/ui/config"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/screen/cmdrunner"
@@ -73,5 +75,23 @@ func TestAPanicLeavesAStackTraceAndStatus70(t *testing.T) {
 				t.Errorf("the crash file has no stack trace with %q (%v): %q", name, err, text)
 			}
 		})
+	}
+}
+
+func TestAPanicSavesEachUnsavedBranch(t *testing.T) {
+	s := withFlags(t)
+	s.Do("run 30", "put first 1", "goto 200", "put second 2")
+	s.M.overlay = faulty{inKey: true}
+	if err := runModel(t, s.M, "x"); err == nil {
+		t.Fatal("nothing has panicked")
+	}
+	files, _ := filepath.Glob(config.StateFile("unsaved") + "/*")
+	var all string
+	for _, file := range files {
+		text, _ := os.ReadFile(file)
+		all += string(text)
+	}
+	if !strings.Contains(all, "put first 1") || !strings.Contains(all, "put second 2") {
+		t.Errorf("the saved sessions are\n%s", all)
 	}
 }

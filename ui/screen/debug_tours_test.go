@@ -8,11 +8,13 @@ import (
 	"net"
 	"net/netip"
 	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
 
 	"raftviz/cluster/labtest"
+	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/internal/debug"
 )
@@ -24,6 +26,7 @@ var tourValues = []map[int][]string{
 	{1: {"NodeID:4"}, 3: {"n4 ·", "oldwal false"}, 4: {"NodeID:4"}, 7: {"n4 ·", "NodeID:1"}},
 	{1: {`Key "/d"`}, 2: {"appliedIndex 8", "snapshotIndex 4", "snapCount 3"}, 7: {"compactIndex 1 → 7", "snapshot=3 catchup=1"}},
 	{3: {"put e=5"}, 4: {"oldwal true"}, 5: {`\"/d\":\"4\"}`}, 6: {"put e=5"}, 7: {`Key "/e"`}},
+	{1: {"Index:8"}, 2: {"131 ✗"}, 3: {"walSnaps [{}, {Index:4 "}, 4: {"walsnap {Index:4 "}, 5: {"Index:4 Term:2}}"}, 7: {`\"/a\":\"3\",\"/b\":\"4\"`}, 8: {`{Key:"/a" Val:"1"}`}},
 }
 
 func TestEachTourOfRaftexampleShowsItsStops(t *testing.T) {
@@ -45,6 +48,7 @@ func TestEachTourOfRaftexampleShowsItsStops(t *testing.T) {
 				s.showsCode(tourValues[i][j+1]...)
 				s.Resize(80, 24)
 				s.showsCode(fmt.Sprintf("Stop %d of %d: %s", j+1, len(tour.stops), stop.says), stop.call, "space next stop")
+				crashesAtTheStop(s)
 				s.Press("J", " ")
 			}
 			s.Shows("The tour has ended")
@@ -54,6 +58,57 @@ func TestEachTourOfRaftexampleShowsItsStops(t *testing.T) {
 		})
 	}
 	t.Run("settings", func(t *testing.T) { setsTheThresholds(example.open(t)) })
+	t.Run("branches", func(t *testing.T) { replacesTheLastTour(example.open(t)) })
+	t.Run("breakpoints and esc", func(t *testing.T) { keepsTheTour(example.open(t)) })
+}
+
+// crashesAtTheStop also restarts the node, and returns to the stop.
+func crashesAtTheStop(s *screen) {
+	s.T.Helper()
+	line, caption := s.M.walk.line, s.M.Status().Note
+	if line.IsFatal {
+		return
+	}
+	s.Press("c")
+	s.showsCode("has died", fmt.Sprintf("%s:%d", filepath.Base(line.File), line.Line), fmt.Sprint(line.Line, " ✗"), fmt.Sprint("step ", line.Step))
+	s.Press("R")
+	s.showsCode("▶ func main()")
+	s.Press("u", "u")
+	if s.M.walk.line != line || s.M.Status().Note != caption {
+		s.T.Fatalf("u has not returned to the stop:\n%s", s.M.View())
+	}
+}
+
+func replacesTheLastTour(s *screen) {
+	hasBranches := func(want string) {
+		s.T.Helper()
+		if got := fmt.Sprint(say.Each(s.M.state.Branches, func(b session.Branch) string { return b.Name })); got != want {
+			s.T.Fatalf("the branches are %s, want %s", got, want)
+		}
+	}
+	takeTour := func() { s.Enter("examples"); s.Press("2") }
+	takeTour()
+	takeTour()
+	hasBranches("[main tour]")
+	s.Do("put mine 1")
+	takeTour()
+	takeTour()
+	hasBranches("[main tour tour-2]")
+	s.Enter("examples")
+	s.Lacks("Inside raftexample", "raftexample of 2020")
+}
+
+func keepsTheTour(s *screen) {
+	s.Do("break entriesToApply", "watch appliedIndex")
+	s.Enter("examples")
+	s.Press("2")
+	s.Shows("Stop 1 of 9")
+	s.Press("esc")
+	s.Shows("again to end the tour")
+	s.Press(" ", "esc")
+	s.Shows("again to end the tour")
+	s.Press("esc")
+	s.Shows("The tour has ended")
 }
 
 func setsTheThresholds(s *screen) {
@@ -88,7 +143,7 @@ func TestRaftexampleFromTheHomeScreenRecordsCurlAndEndsWithItsScreen(t *testing.
 	}})
 	u.Press("end", "enter")
 	u.Shows("tours of raftexample")
-	u.Press("4", "esc")
+	u.Press("4", "esc", "esc")
 	put := u.curlLine()
 	u.run(put, "204")
 	u.Do("settle")

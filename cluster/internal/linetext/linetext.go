@@ -48,6 +48,9 @@ func Lines(log *linelog.Log, lines []*linelog.Line, files map[string]*string) sa
 func Place(l *linelog.Line) string { return fmt.Sprintf("%s:%d", filepath.Base(l.File), l.Line) }
 
 func remarksOf(log *linelog.Log, l *linelog.Line) (all []string) {
+	if l.IsFatal {
+		return []string{"✗ not run"}
+	}
 	if s := log.Send(l); s != nil && s.Receiver != nil {
 		all = append(all, strings.TrimSuffix(s.Channel+": "+s.Value, ": ")+" → "+s.Receiver.Function)
 	}

@@ -1,0 +1,145 @@
+//go:build unix
+
+package screen
+
+import (
+	"flag"
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"raftviz/cluster/labtest"
+	"raftviz/ui/frame"
+)
+
+func TestACrashActsOnTheShownLine(t *testing.T) {
+	labtest.OnlyLong(t)
+	node := buildSmallNode(t)
+	for name, test := range map[string]func(*screen){
+		"breakpoint": crashesAtABreakpoint, "statement": crashesBeforeAStatement, "selected line": crashesAtASelectedLine,
+		"plan": showsThePlan, "typed": crashesAndRestartsInOneLine, "motion": opensAStopDuringAMotion,
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := node.open(t, "settle", "campaign 1", "settle")
+			s.Resize(80, 24)
+			test(s)
+		})
+	}
+}
+
+// stopInApply returns the place of the line at which the walk then stands.
+func stopInApply(s *screen) string {
+	s.Do("breakpoint func applyCommand on 2", "put x 1 nowait")
+	s.Enter("settle")
+	s.Press("J")
+	s.walksAt("n2", "if len(entry.Data) == 0")
+	return fmt.Sprint("raft.go:", s.M.walk.line.Line)
+}
+
+func crashesAtABreakpoint(s *screen) {
+	place := stopInApply(s)
+	s.Shows("c crash here")
+	s.Press("c")
+	s.showsCode("n2 has died before "+place+": this line has not run", "✗ if len(entry.Data) == 0", "R restart n2")
+	if !s.M.LosesWork() {
+		s.T.Error("the new branch counts as saved")
+	}
+	s.Press("c", "u")
+	s.walksAt("n2", "if len(entry.Data) == 0")
+	s.Do("expect node(2).up")
+}
+
+func crashesBeforeAStatement(s *screen) {
+	s.Do("put x 1 nowait", "stage 1 3")
+	s.Press("2", "c")
+	s.showsCode(fmt.Sprintf("n1 has died before raft.go:%d", s.M.trace.step(s.M.at-1).View.Node(1).Ready.Code.Next()))
+	s.Press("R")
+	s.walksAt("n1", "func main()")
+}
+
+func crashesAtASelectedLine(s *screen) {
+	stopInApply(s)
+	line := s.M.walk.line.Line
+	s.Press("down", "c")
+	s.showsCode(fmt.Sprintf(":crash 2 at raft.go:%d plans", line+1), "no run of line")
+	s.Press("down", "down", "c")
+	s.showsCode(fmt.Sprintf("has died before raft.go:%d", line+3))
+}
+
+func showsThePlan(s *screen) {
+	s.Do("crash 2 at raft.go:40")
+	s.Press("1")
+	s.Shows("✗ at", "crash 2 cancel")
+	s.Do("crash 2 cancel")
+	s.Lacks("✗ at")
+	s.Do("crash 2 at raft.go:40", "put x 1 nowait", "settle")
+	s.Shows("n2 has died before raft.go:40")
+	s.Lacks("✗ at")
+}
+
+func crashesAndRestartsInOneLine(s *screen) {
+	place := stopInApply(s)
+	s.Enter("crash 2; restart 2")
+	if saved, err := s.M.Saved(); err != nil || !strings.Contains(saved, "crash 2 at "+place) || !s.M.view().Node(2).Up {
+		s.T.Errorf("%v\n%s", err, saved)
+	}
+}
+
+func opensAStopDuringAMotion(s *screen) {
+	stopInApply(s)
+	s.Press("1", "(", ")")
+	s.Do("cluster", "clear 1", "watch appliedIndex")
+	s.Press("r")
+	s.Do("goto 3")
+	s.Press("1", ")")
+	s.Shows("variables before line")
+}
+
+var (
+	crashKeys = flag.Int("crashkeys", 150, "the number of random keys in TestRandomKeysWithCrashes")
+	crashSeed = flag.Uint64("crashseed", 1, "the seed of these keys")
+)
+
+func TestRandomKeysWithCrashes(t *testing.T) {
+	labtest.OnlyLong(t)
+	const keysOfScreen = 125
+	node, random, crashes := buildSmallNode(t), rand.New(rand.NewPCG(*crashSeed, 0)), 0
+	for done := 0; done < *crashKeys; done += keysOfScreen {
+		t.Run(fmt.Sprint("from key ", done), func(t *testing.T) {
+			s := node.open(t)
+			if done/keysOfScreen%2 == 0 {
+				s.Do("settle", "campaign 1", "settle")
+			}
+			s.Do("breakpoint func applyCommand", "watch appliedIndex on 2")
+			for range min(keysOfScreen, *crashKeys-done) {
+				crashes += pressRandomKey(s, random)
+			}
+			s.Do("fork") // the commands repeat the run
+		})
+	}
+	if t.Logf("%d crashes at a line", crashes); crashes == 0 {
+		t.Error("no key has crashed a node at a line")
+	}
+}
+
+// pressRandomKey returns 1 if the key has crashed a node at the line of a walk.
+func pressRandomKey(s *screen, random *rand.Rand) (crashes int) {
+	keys := strings.Fields(`J J J J J K K X E Y L,3 down enter esc 1 1 2 3 4 6 8 9 i tab space ) ) ) ( ( left . r u u u ctrl+r
+		c c c R R R S p,enter,enter b,1 b,f b,r`)
+	size := [][2]int{{80, 24}, {120, 35}}[random.IntN(2)]
+	s.Resize(size[0], size[1])
+	pressed, walk := keys[random.IntN(len(keys))], s.M.shownWalk()
+	isAtLine := pressed == "c" && walk != nil && !s.M.selectsIn(frame.SourcePane) && len(s.M.state.Branches) < 20
+	s.Press(strings.Split(pressed, ",")...)
+	_ = s.M.View()
+	s.M.overlay = nil
+	if !isAtLine {
+		return 0
+	}
+	was, now := walk.Line(), s.M.walk.line
+	if now == nil || !now.IsFatal || now.Source != was.Source || now.Step != was.Step || s.M.view().Node(walk.Node).Up {
+		s.T.Fatalf("c has not crashed %v before line %d of step %d:\n%s", walk.Node, was.Line, was.Step, s.M.View())
+	}
+	return 1
+}
