@@ -11,6 +11,7 @@ import (
 
 	"raftviz/cluster/labtest"
 	"raftviz/ui/frame"
+	"raftviz/ui/screen/keyaction"
 )
 
 func TestACrashActsOnTheShownLine(t *testing.T) {
@@ -19,6 +20,7 @@ func TestACrashActsOnTheShownLine(t *testing.T) {
 	for name, test := range map[string]func(*screen){
 		"breakpoint": crashesAtABreakpoint, "statement": crashesBeforeAStatement, "selected line": crashesAtASelectedLine,
 		"plan": showsThePlan, "typed": crashesAndRestartsInOneLine, "motion": opensAStopDuringAMotion,
+		"no earlier step": showsANodeThatHasNeverStarted,
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := node.open(t, "settle", "campaign 1", "settle")
@@ -30,8 +32,8 @@ func TestACrashActsOnTheShownLine(t *testing.T) {
 
 // stopInApply returns the place of the line at which the walk then stands.
 func stopInApply(s *screen) string {
-	s.Do("breakpoint func applyCommand on 2", "put x 1 nowait")
-	s.Enter("settle")
+	s.Do("put x 1 nowait")
+	s.Enter("breakpoint func applyCommand on 2", "settle")
 	s.Press("J")
 	s.walksAt("n2", "if len(entry.Data) == 0")
 	return fmt.Sprint("raft.go:", s.M.walk.line.Line)
@@ -61,16 +63,19 @@ func crashesBeforeAStatement(s *screen) {
 func crashesAtASelectedLine(s *screen) {
 	stopInApply(s)
 	line := s.M.walk.line.Line
-	s.Press("down", "c")
-	s.showsCode(fmt.Sprintf(":crash 2 at raft.go:%d plans", line+1), "no run of line")
-	s.Press("down", "down", "c")
+	for range 5 {
+		s.Press("down")
+	}
+	s.Press("c")
+	s.showsCode(fmt.Sprintf(":crash 2 at raft.go:%d plans", line+5), "no run of line")
+	s.Press("up", "up", "c")
 	s.showsCode(fmt.Sprintf("has died before raft.go:%d", line+3))
 }
 
 func showsThePlan(s *screen) {
-	s.Do("crash 2 at raft.go:40")
 	s.Press("1")
-	s.Shows("✗ at", "crash 2 cancel")
+	s.Do("crash 2 at raft.go:40")
+	s.showsCode("✗ at", "crash 2 cancel")
 	s.Do("crash 2 cancel")
 	s.Lacks("✗ at")
 	s.Do("crash 2 at raft.go:40", "put x 1 nowait", "settle")
@@ -94,6 +99,30 @@ func opensAStopDuringAMotion(s *screen) {
 	s.Do("goto 3")
 	s.Press("1", ")")
 	s.Shows("variables before line")
+}
+
+func showsANodeThatHasNeverStarted(s *screen) {
+	for _, lines := range [][]string{
+		{"crash 4 at main.go:72", "add 4"}, {"settle", "run 2"}, {"cluster", "crash 1 at main.go:72 step 0"}, {"run 25"},
+		{"cluster nodes=1", "crash 1 at main.go:72 step 0"},
+	} {
+		s.Do(lines...)
+		for range s.M.view().Nodes {
+			s.M.Perform(keyaction.NextNode)
+			for _, key := range strings.Fields("1 1 2 2 3 4 5 6 7 8 9 w # #") {
+				s.Press(key)
+				_ = s.M.View()
+				s.M.overlay = nil
+			}
+			for _, line := range []string{"why N", "why leader", "show node N", "show lines N", "show readies N", "check"} {
+				s.Enter(s.M.lineFor(line))
+				s.M.overlay = nil
+			}
+		}
+		if len(s.M.view().Timing.CrashedBefore) != 1 {
+			s.T.Fatalf("%v: no node has crashed", lines)
+		}
+	}
 }
 
 var (
@@ -126,7 +155,7 @@ func TestRandomKeysWithCrashes(t *testing.T) {
 // pressRandomKey returns 1 if the key has crashed a node at the line of a walk.
 func pressRandomKey(s *screen, random *rand.Rand) (crashes int) {
 	keys := strings.Fields(`J J J J J K K X E Y L,3 down enter esc 1 1 2 3 4 6 8 9 i tab space ) ) ) ( ( left . r u u u ctrl+r
-		c c c R R R S p,enter,enter b,1 b,f b,r`)
+		c c c R R R S p,enter,enter m,a w b,1 b,f b,r`)
 	size := [][2]int{{80, 24}, {120, 35}}[random.IntN(2)]
 	s.Resize(size[0], size[1])
 	pressed, walk := keys[random.IntN(len(keys))], s.M.shownWalk()

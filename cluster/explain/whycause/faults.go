@@ -327,7 +327,11 @@ func (f Finder) unreported(l *view.Node, id view.NodeID) Cause {
 // crashSince returns the crash in which a node has lost the snapshot that it got in a step.
 func (f Finder) crashSince(got int, id view.NodeID) Cause {
 	step, e := f.h.Since(got).Last(f.at, func(step int, e *view.Event) bool {
-		return e.Kind == view.Crashed && e.Node == id && f.h.Step(step).View.Node(id).Log.Last() < f.h.Step(step-1).View.Node(id).Log.Compacted
+		if e.Kind != view.Crashed || e.Node != id {
+			return false
+		}
+		was := f.h.Step(step - 1).View.Node(id) // a program can crash in its first start
+		return was != nil && f.h.Step(step).View.Node(id).Log.Last() < was.Log.Compacted
 	})
 	if e == nil {
 		return Cause{}

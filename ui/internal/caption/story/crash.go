@@ -22,7 +22,7 @@ func (t *teller) crash() Line {
 	if down := t.Where(func(n *view.Node) bool { return n.Down() && (n.ID == e.Node || t.lead.Config.Has(n.ID)) }); len(down) > 1 {
 		return ended(began, say.New("%s are down. The others are a majority, and %v still leads.", list(down), t.lead.ID))
 	}
-	if n := t.step(began - 1).View.Node(e.Node); e.Kind == view.Crashed && n.CrashAt != view.NoStage && n.CrashAt == n.Stage {
+	if n := t.step(began - 1).View.Node(e.Node); e.Kind == view.Crashed && n != nil && n.CrashAt != view.NoStage && n.CrashAt == n.Stage {
 		if saved := t.unanswered(n); saved != nil {
 			return ended(began, say.New("%v had saved %s, but has crashed before it could send its answer. The others are a majority, and %v still leads.",
 				e.Node, entry(saved), t.lead.ID))
