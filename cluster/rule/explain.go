@@ -41,11 +41,11 @@ var descriptions = [count]description{
 		name:    "snapshot-record-before-file",
 		against: SaveInOrder,
 		summary: "writes the WAL's record of a snapshot before the snapshot file",
-		effect:  "the node cannot restart, because the snapshot's file is missing",
+		effect:  "with a received snapshot, the node cannot restart, because the file is missing",
 		text: "The save-snapshot stage writes only the record in the WAL, and the apply-snapshot stage writes the file. " +
 			"If the node crashes between the two, the WAL has a record of a snapshot that does not exist. An older " +
 			"snapshot does not help, because no log has the entries between the two snapshots. So the node cannot " +
-			"start. raftexample had this bug. etcd writes the file first: after a crash there is at worst a file that " +
+			"start. A node's own snapshot does no such harm, because its WAL has these entries. raftexample had this bug. etcd writes the file first: after a crash there is at worst a file that " +
 			"nobody reads (SaveSnap in server/etcdserver/storage.go).",
 	},
 	ForgetHardState: {

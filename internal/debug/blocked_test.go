@@ -28,3 +28,13 @@ func TestLoadKeepsTheRunUpToABlockedStatementAndShowsItsStack(t *testing.T) {
 	r.fails("step", stack)
 	r.do("crash 1; expect !node(1).up")
 }
+
+// The process stops itself between the connection of a request and its handler, as a busy machine can.
+func TestARequestIsAwaitedAfterAStall(t *testing.T) {
+	labtest.OnlyLong(t)
+	t.Parallel()
+	dir := module(t, edited(t, "\tgo listen(clientServer,", "\tclientServer.ConnState = stall\n\tgo listen(clientServer,"))
+	write(t, dir+"/stall.go", read("testdata/lines/stall.go"))
+	r := start(t, must(debug.Build(t.Context(), dir, nil, 500*time.Millisecond)))
+	r.do("cluster nodes=1; settle; campaign 1; settle; http GET /stall; put x 1; settle; expect answer.status == 204")
+}

@@ -92,8 +92,8 @@ func asTold(l *linelog.Line, told string) string {
 	text, variables := fmt.Sprint(filepath.Base(l.File), ":", l.Line), l.Variables()
 	for _, match := range toldName.FindAllStringSubmatch(told, -1) {
 		i := slices.IndexFunc(variables, func(v linelog.Variable) bool { return v.Name == match[1] })
-		if i < 0 && match[1] == "box.n" { // a line that uses the field has it under the receiver's name
-			i = slices.IndexFunc(variables, func(v linelog.Variable) bool { return v.Name == "s.n" })
+		if field, isOfBox := strings.CutPrefix(match[1], "box."); i < 0 && isOfBox { // a method has it under the receiver's name
+			i = slices.IndexFunc(variables, func(v linelog.Variable) bool { return v.Name == "s."+field })
 		}
 		if i >= 0 && !variables[i].IsOld {
 			text += " " + match[1] + "=" + variables[i].Value

@@ -84,6 +84,9 @@ func TestRecordedLines(t *testing.T) {
 		"a put has its lines and values":               showsAPut,
 		"a map that can be written is old":             marksAMapAsOld,
 		"a timer can write a map":                      survivesTimers,
+		"a library can write a map":                    survivesALibrary,
+		"only nil is nil, and only zero is left out":   tellsEmptyValuesApart,
+		"a receive counts only if it has run":          skipsReceives,
 		"what is left out is counted":                  countsWhatIsLeftOut,
 		"a send has the right receiver or none":        findsReceivers,
 		"the last lines of a process are kept":         keepsTheLastLines,
@@ -108,6 +111,12 @@ func showsAPut(r run) {
 	publish := r.ran("applyCommand(entry)")
 	if v := publish[len(publish)-1].Variables()[0]; v.Name != "entry" || v.Value != "2/5 (put x=1)" || !v.IsUsed {
 		r.t.Errorf("the first variable is %+v", v)
+	}
+	if whole := linelog.Whole(publish[len(publish)-1].Variables()[0]); !strings.HasPrefix(whole, `2/5 (put x=1) "`) {
+		r.t.Errorf("the whole entry is %s", whole)
+	}
+	if found := linelog.Named("values", r.ran("s.values[c.Key] =")[0].Variables()); found[1].Name != "s.values" {
+		r.t.Errorf("a method has its receiver's field as %+v", found)
 	}
 	all := r.ran("saveWAL(rd) //")[0].Variables()
 	if first, last := all[0], all[len(all)-1]; first.Name != "rd" || !first.IsReady || !last.IsConstant {
@@ -150,6 +159,46 @@ func survivesTimers(r run) {
 	r.findsNothing()
 }
 
+func survivesALibrary(r run) {
+	r.do(elected + strings.Repeat("http GET /run/insert via 1; ", 3))
+	for _, l := range r.ran("// beside the library") {
+		if v := linelog.Named("leases", l.Variables())[0]; !v.IsOld {
+			r.t.Fatalf("the map was read while a library wrote it: %+v", v)
+		}
+	}
+	if got := r.do("print leases on 1"); !strings.HasSuffix(got, `{"a":1}`) {
+		r.t.Errorf("at rest, the map is %s", got)
+	}
+	r.findsNothing()
+}
+
+func tellsEmptyValuesApart(r run) {
+	r.do(elected + "http GET /run/empty via 1")
+	all := r.ran("// empty values")[0].Variables()
+	for name, want := range map[string]string{
+		"none": "nil", "err": "(*refusal)(nil)", "toNil": "&nil", "absent": "{}", "zero": `{Text:"" Any:0 Err:(*refusal)(nil)}`,
+	} {
+		if got := linelog.Named(name, all)[0].Value; got != want {
+			r.t.Errorf("%s is %s, want %s", name, got, want)
+		}
+	}
+}
+
+func skipsReceives(r run) {
+	r.do(elected + "http GET /run/skip via 1")
+	var received []string
+	for i, l := range r.ran("// skipped or not") {
+		if s := r.Lab().Lines(1).Send(l); s.Value != fmt.Sprint(i) {
+			r.t.Errorf("send %d has the value %s", i, s.Value)
+		} else if s.Receiver != nil {
+			received = append(received, s.Value)
+		}
+	}
+	if want := []string{"0", "2", "3", "4", "6"}; !slices.Equal(received, want) {
+		r.t.Errorf("the sends with a receiver are %v, want %v", received, want)
+	}
+}
+
 // The race detector also reports a read that has been lucky.
 func TestLookingIsNoDataRace(t *testing.T) {
 	labtest.OnlyLong(t)
@@ -172,6 +221,16 @@ func countsWhatIsLeftOut(r run) {
 		r.t.Errorf("the 901st call has %+v in %+v", v, once[0])
 	}
 	r.prints("http GET /run/grow via 1; show variables 1", "{… 1200 keys}", "keys that were not recorded: 200")
+	for request, want := range map[string]string{"assign": `"assigned"`, "copy": `"copied"`} {
+		r.do("http GET /run/" + request + " via 1")
+		if got := slices.Compact(slices.Collect(maps.Values(maps.Collect(r.mapNamed("large").Items())))); !slices.Equal(got, []string{want}) {
+			r.t.Errorf("after %s, the values are %v", request, got)
+		}
+	}
+	r.do("http GET /run/replace via 1")
+	if m := r.mapNamed("large"); m.Len != 1 || !maps.Equal(maps.Collect(m.Items()), map[string]string{"new": `"w"`}) {
+		r.t.Errorf("the map has %d keys: %v", m.Len, maps.Collect(m.Items()))
+	}
 }
 
 func findsReceivers(r run) {

@@ -229,7 +229,10 @@ func BenchmarkStep(b *testing.B) {
 						times, last = append(times, time.Since(last)), time.Now()
 						return nil
 					})
-					r.do(elected + strings.Repeat("put x 1; settle; ", puts))
+					r.do(elected)
+					for i := range puts {
+						r.do(fmt.Sprintf("put key%d 1; settle", i))
+					}
 					r.Close()
 				}
 				slices.Sort(times)

@@ -118,8 +118,10 @@ func leadsToACall(s *screen) {
 	s.Press("L")
 	s.Click("fillStorage  ")
 	s.walksAt("n1", "func fillStorage(")
+	s.Shows("constants and values of libraries: ")
+	s.Lacks("walDir \"")
 	s.Click("variables before")
-	s.Shows("appliedIndex = 0")
+	s.Shows("appliedIndex = 0", "walDir = ")
 }
 
 func leadsToAFunction(s *screen) {
@@ -237,6 +239,9 @@ func hasTheExactReady(s *screen) {
 	s.showsCode("rd.Entries = len 1", "[0] Type:MsgApp To:2 From:1")
 	s.Press("esc", "i", "K")
 	s.Shows("SoftState", "n1 · ")
+	if !regexp.MustCompile(`\d+ ▶ `).MatchString(s.M.View()) {
+		s.T.Errorf("the code beside the exact Ready has no numbers:\n%s", s.M.View())
+	}
 	if marks := strings.Count(s.M.View(), "▶"); marks != 1 || strings.Contains(s.M.View(), "✓ Entries") {
 		s.T.Errorf("the exact Ready has marks from after the step:\n%s", s.M.View())
 	}

@@ -109,9 +109,9 @@ func (p *process) compare(last, l *Line, run wire.Run, lastingBefore []*lasting)
 	}
 	changes = add(changes, localChanges(last, l)...)
 	if last.Step == l.Step {
-		changes = add(changes, lastingChanges(last.lasting, l.lasting)...)
+		changes = add(changes, changesSince(last.lasting, l.lasting)...)
 	} else { // the changes of earlier steps are no news
-		changes = add(changes, lastingChanges(lastingBefore, l.lasting)...)
+		changes = add(changes, changesSince(lastingBefore, l.lasting)...)
 	}
 	ofOthers := lastingChanges(last.lasting, lastingBefore)
 	if run.LeftOut > 0 { // a line that is not recorded can have made any change
@@ -130,6 +130,11 @@ func (p *process) compare(last, l *Line, run wire.Run, lastingBefore []*lasting)
 	if last.isListed() && last.Step == l.Step {
 		last.changes = l.news
 	}
+}
+
+// changesSince leaves out the variables that were old, because an earlier line can have changed them.
+func changesSince(before, now []*lasting) []Variable {
+	return slices.DeleteFunc(lastingChanges(before, now), func(v Variable) bool { return v.wasOld })
 }
 
 // setLasting gets wire.Run.Lasting.
@@ -258,7 +263,7 @@ func (p *process) mapOf(change wire.Map) *Map {
 	}
 	for quoted, text := range change.Set {
 		key, _ := strconv.Unquote(quoted) // the agent has quoted it
-		itemsOf(&m).Set(key, p.decode(text))
+		itemsOf(&m).Set(key, short(p.decode(text)))
 	}
 	for _, quoted := range change.Deleted {
 		key, _ := strconv.Unquote(quoted)

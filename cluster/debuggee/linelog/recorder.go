@@ -135,19 +135,26 @@ func (g *Log) forget(step int) {
 // dataInText matches wire.DataForm.
 var dataInText = regexp.MustCompile("\x04([^\x05]*)\x05([^\x06]*)\x06")
 
+// maxRecordedBytes limits the text of a value.
+const maxRecordedBytes = 4000
+
 // decode replaces the data in a text, and cuts it.
 func (r *Recorder) decode(text string) string {
 	if strings.Contains(text, "\x04") {
 		text = dataInText.ReplaceAllStringFunc(text, func(data string) string {
 			key, plain, _ := strings.Cut(data[1:len(data)-1], "\x05")
-			if words, isKnown := r.proposals[key]; isKnown {
+			switch words, isKnown := r.proposals[key]; {
+			case !isKnown:
+				return plain
+			case strings.HasPrefix(plain, `"`):
+				return "(" + words + ")" + wire.BytesBegin + plain + wire.BytesEnd
+			default:
 				return "(" + words + ")"
 			}
-			return plain
 		})
 	}
-	if len(text) <= maxValueColumns {
+	if len(text) <= maxRecordedBytes {
 		return text
 	}
-	return text[:1] + cut(text[1:]) // the first byte can be a mark
+	return strings.ToValidUTF8(text[:maxRecordedBytes], "") + wire.BytesEnd + "…"
 }

@@ -2,6 +2,7 @@ package linelog
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,11 +13,13 @@ import (
 
 // Variable is a variable, a field or an element with its value at one moment.
 type Variable struct {
-	// Name is as in the source for what a line uses, such as "rd.Entries". Another field has the name of its receiver's type or
-	// of its variable, such as "raftNode.appliedIndex".
+	// Name is as in the source, such as "rd.Entries". A field for which a line has no name has that of its receiver's type, such
+	// as "raftNode.appliedIndex".
 	Name string
 	// Value is "" if it is unknown. It says what it leaves out, as in "{… 12 keys}".
 	Value string
+	// Recorded is Value with all that was recorded, and with the marks of wire.BytesBegin.
+	Recorded string
 	// Before is the value before a change, "" for a new variable.
 	Before            string
 	IsUsed, IsChanged bool
@@ -29,6 +32,8 @@ type Variable struct {
 	IsReady bool
 	// isOfOtherLine is set for a change that a callee or another goroutine has made.
 	isOfOtherLine bool
+	// wasOld is set if Before is only the last known value.
+	wasOld bool
 }
 
 // lasting is a wire.Variable with the marks of its text.
@@ -42,22 +47,45 @@ const maxValueColumns = 400
 
 func cut(text string) string { return say.English(say.Cut(text, maxValueColumns)) }
 
+// bytesInText matches the bytes of some data with their marks.
+var bytesInText = regexp.MustCompile("(" + wire.BytesBegin + "[^" + wire.BytesEnd + "]*)?" + wire.BytesEnd)
+
+// short returns a text without the bytes of its data, within maxValueColumns.
+func short(text string) string {
+	if strings.Contains(text, wire.BytesEnd) {
+		text = bytesInText.ReplaceAllString(text, "")
+	}
+	if len(text) <= maxValueColumns {
+		return text
+	}
+	return cut(text)
+}
+
+var showsBytes = strings.NewReplacer(wire.BytesBegin, " ", wire.BytesEnd, "")
+
+// Whole returns all that was recorded of a value, with the bytes of its data.
+func Whole(v Variable) string { return cmp.Or(showsBytes.Replace(v.Recorded), v.Value) }
+
 // variableOf reads the marks of a text.
 func variableOf(key, text string) Variable {
 	v := Variable{}
 	v.Name, _, _ = strings.Cut(key, "#")
 	text, v.IsOld = strings.CutPrefix(text, wire.Unreadable)
 	text, v.IsReady = strings.CutPrefix(text, wire.IsReady)
-	if v.Value, v.IsConstant = strings.CutPrefix(text, wire.Opaque); v.IsConstant {
-		v.Value = "(" + v.Value + ")"
+	if text, v.IsConstant = strings.CutPrefix(text, wire.Opaque); v.IsConstant {
+		text = "(" + text + ")"
 	}
+	v.Value, v.Recorded = short(text), text
 	return v
 }
 
 // changeOf returns false unless a value is known to have changed. before is "" for a new variable.
 func changeOf(key, before, now string) (v Variable, isChanged bool) {
+	if before == now {
+		return v, false
+	}
 	old, v := variableOf(key, before), variableOf(key, now)
-	v.Before, v.IsChanged = old.Value, true
+	v.Before, v.IsChanged, v.wasOld = old.Value, true, old.IsOld
 	return v, v.Value != old.Value && v.Value != "" && !v.IsOld && !v.IsConstant
 }
 
@@ -119,7 +147,24 @@ func variablesOf(all []*lasting) []Variable {
 // changed, the other local ones, the lasting ones, and the constants.
 func (l *Line) Variables() []Variable {
 	used := slices.DeleteFunc(l.operands(), func(v Variable) bool { return v.IsConstant }) // the values of libraries
-	return sorted(add(add(used, l.locals()...), variablesOf(l.lasting)...), listOf(l.news))
+	return sorted(add(used, withFields(l.locals(), variablesOf(l.lasting))...), listOf(l.news))
+}
+
+// withFields joins local and lasting variables. A receiver gives its name to its fields, which take its place.
+func withFields(locals, lasting []Variable) (all []Variable) {
+	for _, local := range locals {
+		// Its value is "(*raftNode)", or "(*kvStore = store)" if a variable of a package has the fields.
+		owner, isReplaced := strings.Trim(local.Value[strings.LastIndexByte(local.Value, ' ')+1:], "(*)")+".", false
+		for i, v := range lasting {
+			if field, isOwned := strings.CutPrefix(v.Name, owner); isOwned && local.IsConstant && !local.IsOld {
+				lasting[i].Name, isReplaced = local.Name+"."+field, true
+			}
+		}
+		if !isReplaced {
+			all = append(all, local)
+		}
+	}
+	return add(all, lasting...)
 }
 
 // Changes returns what has changed while the line ran, as far as that was in its step. An element stands for its map or slice.

@@ -72,8 +72,6 @@ type Path struct {
 	Text  string `json:"-"`
 	Root  int
 	Parts []Part `json:",omitempty"`
-	// IsPassed is set if a call gets the value.
-	IsPassed bool `json:",omitempty"`
 }
 
 // Part is a Field, or else an element: the one at Key, or at Index if Key is nil.
@@ -88,6 +86,8 @@ type Channel struct {
 	// Path is nil if only a call finds the channel.
 	Path   *Path `json:",omitempty"`
 	IsSend bool  `json:",omitempty"`
+	// IsOptional is set for a receive that the line can skip.
+	IsOptional bool `json:",omitempty"`
 	// Text is the channel, and Value what is sent or the variable that receives, as the source has them.
 	Text, Value string `json:"-"`
 	IsRange     bool   `json:"-"`
@@ -106,6 +106,9 @@ const (
 
 // DataForm is the form of data within a text: its CRC-32, its length, and what to show unless it is a known proposal.
 const DataForm = "\x04%x:%d\x05%s\x06"
+
+// BytesBegin and BytesEnd enclose the bytes of some data, which only the whole form of a text shows.
+const BytesBegin, BytesEnd = "\x0e", "\x0f"
 
 // Lines has what has run since the last such note. Rest is nil unless a command ends.
 type Lines struct {

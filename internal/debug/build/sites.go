@@ -100,9 +100,23 @@ func (l liner) siteOf(s ast.Stmt, scope []*object, head []ast.Node) *wire.Site {
 		b.IsHead = true
 	}
 	for _, n := range head {
-		b.Channels = append(b.Channels, b.channelsIn(n)...)
+		for _, c := range b.channelsIn(n) {
+			c.IsOptional = c.IsOptional || !c.IsSend && canSkip(s, n)
+			b.Channels = append(b.Channels, c)
+		}
 	}
 	return b.Site
+}
+
+// canSkip reports whether a statement can leave out a part of its head.
+func canSkip(s ast.Stmt, part ast.Node) bool {
+	switch s := s.(type) {
+	case *ast.ForStmt:
+		return part == s.Post
+	case *ast.SwitchStmt:
+		return part.Pos() > s.Body.Lbrace
+	}
+	return false
 }
 
 // pathOf returns nil unless an expression can be read without running code.
@@ -147,7 +161,7 @@ func extended(p *wire.Path, whole ast.Expr, part wire.Part) *wire.Path {
 }
 
 // addOperand adds an expression if it is a path, and else the paths in it.
-func (b *siteBuilder) addOperand(e ast.Expr, isPassed bool) {
+func (b *siteBuilder) addOperand(e ast.Expr) {
 	if address, ok := ast.Unparen(e).(*ast.UnaryExpr); ok && address.Op == token.AND {
 		e = address.X
 	}
@@ -156,18 +170,16 @@ func (b *siteBuilder) addOperand(e ast.Expr, isPassed bool) {
 		ast.Inspect(e, b.findOperands)
 		return
 	}
-	b.addPath(*p, isPassed)
+	b.addPath(*p)
 }
 
-func (b *siteBuilder) addPath(p wire.Path, isPassed bool) {
+func (b *siteBuilder) addPath(p wire.Path) {
 	if !slices.ContainsFunc(b.Operands, func(old wire.Path) bool { return old.Text == p.Text }) {
 		b.Operands = append(b.Operands, p)
 	}
-	i := slices.IndexFunc(b.Operands, func(old wire.Path) bool { return old.Text == p.Text })
-	b.Operands[i].IsPassed = b.Operands[i].IsPassed || isPassed
 	for _, part := range p.Parts {
 		if part.Key != nil {
-			b.addPath(*part.Key, false)
+			b.addPath(*part.Key)
 		}
 	}
 }
@@ -182,17 +194,17 @@ func (b *siteBuilder) findOperands(n ast.Node) bool {
 		return false
 	case *ast.CallExpr:
 		if method, isSelector := n.Fun.(*ast.SelectorExpr); isSelector {
-			b.addOperand(method.X, true)
+			b.addOperand(method.X)
 		} else {
 			ast.Inspect(n.Fun, b.findOperands)
 		}
 		for _, argument := range n.Args {
-			b.addOperand(argument, lastName(n.Fun) != "len")
+			b.addOperand(argument)
 		}
 		return false
 	case ast.Expr:
 		if p := b.pathOf(n); p != nil {
-			b.addPath(*p, false)
+			b.addPath(*p)
 			return false
 		}
 		if field, isSelector := n.(*ast.SelectorExpr); isSelector {
@@ -270,8 +282,13 @@ func (b *siteBuilder) channel(channel, value ast.Expr) wire.Channel {
 // channelsIn returns the sends and receives in some code, the outermost one first.
 func (b *siteBuilder) channelsIn(code ast.Node) (all []wire.Channel) {
 	into, callees := map[ast.Expr]ast.Expr{}, map[ast.Expr]string{}
+	var skippable []ast.Expr
 	ast.Inspect(code, func(n ast.Node) bool {
 		switch n := n.(type) {
+		case *ast.BinaryExpr:
+			if n.Op == token.LAND || n.Op == token.LOR {
+				skippable = append(skippable, n.Y)
+			}
 		case *ast.AssignStmt:
 			if n.Tok == token.DEFINE || n.Tok == token.ASSIGN {
 				into[n.Rhs[0]] = n.Lhs[0]
@@ -287,6 +304,7 @@ func (b *siteBuilder) channelsIn(code ast.Node) (all []wire.Channel) {
 			if n.Op == token.ARROW {
 				all = append(all, b.channel(n.X, into[n]))
 				all[len(all)-1].Callee = callees[n]
+				all[len(all)-1].IsOptional = slices.ContainsFunc(skippable, func(e ast.Expr) bool { return e.Pos() <= n.Pos() && n.End() <= e.End() })
 			}
 		}
 		_, isLiteral := n.(*ast.FuncLit)

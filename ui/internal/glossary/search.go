@@ -76,7 +76,20 @@ func Search(text string) (t Term, ok bool) {
 	if dot := strings.LastIndexByte(text, '.'); dot >= 0 { // such as Progress.Match
 		return Search(text[dot+1:])
 	}
-	return Of(want)
+	if t, ok := Of(want); ok {
+		return t, true
+	}
+	return beginningWith(want)
+}
+
+// beginningWith returns the only term whose folded name begins with a text of some length.
+func beginningWith(text string) (t Term, ok bool) {
+	const minLength = 8
+	found := slices.DeleteFunc(slices.Clone(Terms), func(t Term) bool { return !strings.HasPrefix(folded(t.Name), text) })
+	if len(found) != 1 || len(text) < minLength {
+		return Term{}, false
+	}
+	return found[0], true
 }
 
 var separators = strings.NewReplacer(" ", "", "-", "", "_", "", "()", "")

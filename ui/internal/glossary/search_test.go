@@ -9,6 +9,8 @@ func TestSearchKnowsTheWordsOfLearners(t *testing.T) {
 	want := map[string]string{
 		"NOOP": "no-op entry", "dummy entries": "no-op entry", "append entries": "MsgApp", "hard state": "HardState",
 		"elections": "candidate", "commit index": "Commit", "Progress.Match": "Match", "banana": "", "-": "",
+		"walpb.Snapshot": "walpb.Snapshot", "wal.SaveSnapshot": "walpb.Snapshot", "wal.ValidSnapshotEntries": "ValidSnapshotEntries",
+		"pendingConf": "pendingConfIndex", "pend": "",
 	}
 	for name, words := range learnersWords {
 		for word := range strings.SplitSeq(words, ", ") {

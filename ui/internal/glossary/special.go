@@ -23,6 +23,7 @@ var specialCases = map[string]say.Word{
 	"MsgHeartbeat":       "A heartbeat of an old term resets no timer.",
 	"ElectionElapsed":    "A new term also resets the count, even if the node refuses its vote. So do a voter's timeout, a won or lost election, and the start of a transfer.",
 	"disk HardState":     "The node also fsyncs if the Ready has a snapshot or, with AsyncStorageWrites, if Responses wait for the write.",
+	"record":             "A start opens the WAL at the record of a snapshot. raft must not start from a snapshot file that has none.",
 	"save-wal":           "With AsyncStorageWrites, each write with Responses needs an fsync.",
 	"MustSync":           "It always comes with Entries or a HardState. A Snapshot does not set it. With AsyncStorageWrites, each write with Responses needs an fsync.",
 	"ReadIndex":          "A new leader postpones a read until it has committed an entry of its term, and uses the commit index of that moment. A leader that is the only voter does not wait.",

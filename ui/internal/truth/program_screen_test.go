@@ -81,10 +81,14 @@ func codeProgramChecks() checks {
 		"saved with an fsync": fact(func(s *statement) bool {
 			_, take := s.lastEvent(func(e *view.Event) bool { return e.Node == s.id && e.Kind == view.Took })
 			_, save := s.lastEvent(func(e *view.Event) bool { return e.Node == s.id && e.Kind == view.SavedWAL && e.Synced })
-			return save > take
+			_, plain := s.lastEvent(func(e *view.Event) bool { return e.Node == s.id && e.Kind == view.SavedWAL })
+			_, record := s.lastEvent(func(e *view.Event) bool { return e.Node == s.id && e.Kind == view.SavedSnapshot })
+			return save > take || plain > take && record >= plain
 		}),
 		"saved without an fsync": fact(func(s *statement) bool {
-			save, _ := s.lastEvent(func(e *view.Event) bool { return e.Node == s.id && e.Kind == view.SavedWAL })
+			save, _ := s.lastEvent(func(e *view.Event) bool {
+				return e.Node == s.id && (e.Kind == view.SavedWAL || e.Kind == view.SavedSnapshot)
+			})
 			return !save.Synced
 		}),
 		"it waits: %s runs one line, %s runs all": fact(func(s *statement) bool { return s.subject().ReadyWaiting }),

@@ -24,6 +24,8 @@ type offer struct {
 type queue struct {
 	channel reflect.Value
 	offers  []*offer
+	// isUnsure is set after a receive that can have been skipped, until the length of the channel shows what is left.
+	isUnsure bool
 }
 
 // queues has the channels with offers.
@@ -47,6 +49,8 @@ func (f *Frame) beginChannels(r *reader) {
 			if c.IsSend && end.id != nil {
 				end.offer = &offer{run: f.offered, index: i}
 				addOffer(channel, end.offer)
+			} else if q := queues[end.id]; q != nil && !f.hasRival(q) && q.offers[len(q.offers)-1].isDone {
+				q.forgetLostOffers()
 			}
 		}
 		f.ends = append(f.ends, end)
@@ -80,6 +84,8 @@ func (f *Frame) endChannels(chosen int) (received []wire.Receipt) {
 			end.offer.isDone = true
 		case end.offer != nil:
 			q.offers = slices.DeleteFunc(q.offers, func(o *offer) bool { return o == end.offer })
+		case hasHappened && (q.isUnsure || f.site.Channels[i].IsOptional):
+			q.isUnsure = true
 		case hasHappened:
 			if o := f.takeOffer(q); o.run != 0 {
 				received = append(received, wire.Receipt{Sender: o.run, Sent: o.index, At: f.site.Number, Into: i})
@@ -93,10 +99,14 @@ func (f *Frame) endChannels(chosen int) (received []wire.Receipt) {
 	return received
 }
 
-func (f *Frame) takeOffer(q *queue) *offer {
+// hasRival reports whether another call is at a receive from a channel.
+func (f *Frame) hasRival(q *queue) bool {
 	isReceive := func(end channelEnd) bool { return end.id == q.channel.UnsafePointer() && end.offer == nil }
-	isRival := func(other *Frame) bool { return other != f && slices.ContainsFunc(other.ends, isReceive) }
-	if slices.ContainsFunc(frames, isRival) { // also with one offer, because this call can have woken for a close
+	return slices.ContainsFunc(frames, func(other *Frame) bool { return other != f && slices.ContainsFunc(other.ends, isReceive) })
+}
+
+func (f *Frame) takeOffer(q *queue) *offer {
+	if f.hasRival(q) { // also with one offer, because this call can have woken for a close
 		for _, o := range q.offers {
 			o.run = 0
 		}
@@ -106,18 +116,23 @@ func (f *Frame) takeOffer(q *queue) *offer {
 	return oldest
 }
 
-// forgetLostOffers drops the offers that a library has received. At rest, a finished send is in the channel's buffer.
+// forgetLostOffers is called at rest.
 func forgetLostOffers() {
 	const maxQueues = 1000 // a program can drop a channel that still has a value
 	if len(queues) > maxQueues {
 		clear(queues)
 	}
-	for id, q := range queues {
-		for len(q.offers) > q.channel.Len() && q.offers[q.channel.Len()].isDone {
-			q.offers = q.offers[1:]
-		}
-		if len(q.offers) == 0 {
-			delete(queues, id)
-		}
+	for _, q := range queues {
+		q.forgetLostOffers()
+	}
+}
+
+// forgetLostOffers drops the offers whose receive was not seen. If no receive is under way, a finished send is in the buffer.
+func (q *queue) forgetLostOffers() {
+	for len(q.offers) > q.channel.Len() && q.offers[q.channel.Len()].isDone {
+		q.offers = q.offers[1:]
+	}
+	if q.isUnsure = false; len(q.offers) == 0 {
+		delete(queues, q.channel.UnsafePointer())
 	}
 }

@@ -5,7 +5,6 @@ package agent
 import (
 	"reflect"
 	"slices"
-	"strconv"
 	"strings"
 
 	"raftviz/cluster/debuggee/wire"
@@ -30,8 +29,6 @@ var (
 	listedLasting []lasting
 	shownStructs  []reflect.Value
 	sentLasting   []wire.Variable
-	// sentMaps has the listed keys of each map, with the texts of their elements.
-	sentMaps = map[string]map[string]string{}
 )
 
 // Own names the packages of the user's module.
@@ -71,6 +68,19 @@ func isSameStruct(a, b reflect.Value) bool {
 
 func isRoot(v reflect.Value) bool {
 	return slices.ContainsFunc(shownStructs, func(shown reflect.Value) bool { return isSameStruct(shown, v) })
+}
+
+// globalName returns " = store" for a pointer to the struct of such a variable of a package, and else "".
+func globalName(v reflect.Value) string {
+	if v.Kind() != reflect.Pointer || !isRoot(v.Elem()) {
+		return ""
+	}
+	for _, r := range roots {
+		if r.isGlobal && r.target.CanAddr() && isSameStruct(r.target, v.Elem()) {
+			return " = " + r.name
+		}
+	}
+	return ""
 }
 
 // lasting is a variable that is not read yet. guards are the names through which it is reached.
@@ -143,61 +153,4 @@ func (r *reader) changedLasting() *[]wire.Variable {
 	}
 	sentLasting = now
 	return &now
-}
-
-// changedMaps returns each lasting map that has strings as keys, with its changes since the last call.
-func (r *reader) changedMaps() (all []wire.Map) {
-	listed := map[string]map[string]string{}
-	for _, l := range r.listLasting() {
-		t := l.value.Type()
-		if t.Kind() != reflect.Map || t.Key().Kind() != reflect.String || !isPlain(t.Elem()) && t.Elem().Kind() != reflect.Interface {
-			continue
-		}
-		m, old := wire.Map{Name: l.Name}, sentMaps[l.Name]
-		now := old
-		m.IsUnreadable = !r.try(func() {
-			if v := r.find(&l); v.IsValid() && r.mayRead(wire.Elements) {
-				m.Len, now = v.Len(), r.items(v, old)
-			}
-		})
-		if m.IsUnreadable {
-			now = old
-		}
-		m.Set, m.Deleted = differences(old, now)
-		listed[l.Name], all = now, append(all, m)
-	}
-	sentMaps = listed
-	return all
-}
-
-// items returns the texts of a map's elements. Of a large map it has those that were listed before, so that they stay the same.
-func (r *reader) items(m reflect.Value, old map[string]string) map[string]string {
-	now := make(map[string]string, len(old))
-	if m.Len() > wire.MaxListedKeys {
-		for key := range old {
-			if element := m.MapIndex(reflect.ValueOf(key).Convert(m.Type().Key())); element.IsValid() {
-				now[key] = r.itemText(element, 0)
-			}
-		}
-	}
-	for it := m.MapRange(); len(now) < wire.MaxListedKeys && it.Next(); {
-		now[it.Key().String()] = r.itemText(it.Value(), 0)
-	}
-	return now
-}
-
-// differences quotes the keys, because JSON would damage bytes that are no text.
-func differences(old, now map[string]string) (set map[string]string, deleted []string) {
-	set = map[string]string{}
-	for key, text := range now {
-		if old[key] != text {
-			set[strconv.Quote(key)] = text
-		}
-	}
-	for key := range old {
-		if _, stays := now[key]; !stays {
-			deleted = append(deleted, strconv.Quote(key))
-		}
-	}
-	return set, deleted
 }

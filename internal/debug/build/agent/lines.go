@@ -48,8 +48,8 @@ type site struct {
 	runs int
 	// runsOfLine counts those of all sites of the line in this process. Only the site at Place has it.
 	runsOfLine int32
-	// The first run shows whether a call gets a map, and whether a range is over a channel.
-	isSeen, passesMap, hasChannel bool
+	// The first run shows whether a range is over a channel, and whether an operand is a map.
+	isSeen, hasChannel, usesMap bool
 }
 
 type thread struct {
@@ -162,6 +162,7 @@ func (f *Frame) At(number int) bool { return f != nil && f.reach(number) }
 func (f *Frame) reach(number int) bool {
 	linesMu.Lock()
 	s := sites[number]
+	countWrite(f.writes)
 	hasMoved, f.writes, f.isSuspended = true, nil, false
 	if isHalted() {
 		linesMu.Unlock()
@@ -217,7 +218,7 @@ func (f *Frame) See(addresses ...any) {
 		f.haltHere()
 	}
 	f.site, f.writes, f.addresses = s, s, addresses
-	r.lookForPassedMap(s, addresses)
+	r.lookForMap(s, addresses)
 	f.beginChannels(r)
 	linesMu.Unlock()
 	if s.CanExit {
@@ -254,6 +255,7 @@ func (f *Frame) record(r *reader, run wire.Run, s *site, addresses []any) {
 func (f *Frame) Deferred(number int) {
 	if f != nil {
 		linesMu.Lock()
+		countWrite(f.writes)
 		f.writes, f.isSuspended = sites[number], false
 		linesMu.Unlock()
 	}
@@ -265,6 +267,7 @@ func (f *Frame) Leave() {
 		return
 	}
 	linesMu.Lock()
+	countWrite(f.writes)
 	hasMoved, f.writes = true, nil
 	run := wire.Run{Site: wire.Returned, Received: f.endChannels(0)}
 	if f.number != 0 {
@@ -332,6 +335,7 @@ func flushLines(endsCommand bool) {
 
 func describeRest() *wire.Rest {
 	r, rest := newReader(), &wire.Rest{}
+	r.endsCommand = true
 	for _, f := range frames {
 		if f.site.IsHeld { // other goroutines can have changed its variables since it has stopped
 			f.record(r, wire.Run{Site: f.site.Number}, f.site, f.addresses)

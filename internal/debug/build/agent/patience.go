@@ -29,3 +29,16 @@ func (began moment) isHeldUp(a activity, limit time.Duration) bool {
 	lacksProcessor := a.busy != nil && thisMoment().used-began.used < limit
 	return (a.inSystemCall || lacksProcessor) && time.Since(began.wall) < machinePatience
 }
+
+// awakeTime measures a wait that polls, without the time in which the process had no processor.
+type awakeTime struct {
+	last time.Time
+	sum  time.Duration
+}
+
+// add counts one poll, and returns the time so far.
+func (t *awakeTime) add() time.Duration {
+	const longestPoll = 2 * time.Millisecond
+	t.sum, t.last = t.sum+min(time.Since(t.last), longestPoll), time.Now()
+	return t.sum
+}

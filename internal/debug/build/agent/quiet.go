@@ -65,7 +65,7 @@ func noteRest(before goroutines, a activity) {
 func isQuiet() bool {
 	const maxYields = 3
 	for range maxYields {
-		runtime.Gosched()
+		yield()
 		now := countGoroutines()
 		othersWait := now.running == 1 && now.runnable == 0 && now.outsideGo == atRest.outsideGo
 		if othersWait {
@@ -74,6 +74,25 @@ func isQuiet() bool {
 		}
 	}
 	return false
+}
+
+// yielding is 1 while the agent lets the program run.
+var yielding atomic.Uint64
+
+func yield() {
+	yielding.Store(1)
+	runtime.Gosched()
+	yielding.Store(0)
+}
+
+// runnable is guarded by linesMu.
+var runnable = []metrics.Sample{{Name: "/sched/goroutines/runnable:goroutines"}}
+
+// othersRest reports whether the other goroutines of the program wait. isKnown is false if Go does not count them.
+func othersRest() (rest, isKnown bool) {
+	metrics.Read(runnable)
+	isKnown = runnable[0].Value.Kind() == metrics.KindUint64
+	return isKnown && runnable[0].Value.Uint64() <= yielding.Load(), isKnown
 }
 
 const (

@@ -12,23 +12,22 @@ import (
 
 // reader reads the program's memory at one moment. Go ends a process that reads a map while another goroutine writes it, and
 // the agent does not know the program's locks. But its caller has linesMu, so each other goroutine can at most finish its
-// present statement. The reader does not touch what those statements can write, and calls no function of the user.
+// present statement. The reader does not touch what those statements can write, and calls no function of the user. A library
+// can write any map, so the reader looks through a map only while the other goroutines rest.
 type reader struct {
 	// written has the Writes of these statements.
 	written []string
 	// isBlocked is set if the present value has a part that they can write.
 	isBlocked bool
+	// endsCommand is set if the program has come to rest.
+	endsCommand bool
 }
 
 func newReader() *reader {
 	r := new(reader)
 	for _, f := range frames {
-		if f.writes == nil || f.isSuspended {
-			continue
-		}
-		r.written = append(r.written, f.writes.Writes...)
-		if f.writes.passesMap || !f.writes.isSeen {
-			r.written = append(r.written, wire.Elements)
+		if f.writes != nil && !f.isSuspended {
+			r.written = append(r.written, f.writes.Writes...)
 		}
 	}
 	return r
@@ -38,6 +37,13 @@ func newReader() *reader {
 func (r *reader) mayRead(name string) bool {
 	r.isBlocked = r.isBlocked || r.isWritten(name)
 	return !r.isBlocked
+}
+
+// mayReadMap reports whether it is safe to look through a map. Go can have interrupted a goroutine in the middle of a write.
+func (r *reader) mayReadMap() bool {
+	rest, isKnown := othersRest()
+	r.isBlocked = r.isBlocked || !rest && (isKnown || !r.endsCommand)
+	return r.mayRead(wire.Elements)
 }
 
 func (r *reader) isWritten(name string) bool {
@@ -98,27 +104,22 @@ func (r *reader) channelAt(p *wire.Path, s *site, addresses []any) (channel refl
 	return channel
 }
 
-// lookForPassedMap notes whether a call of the site gets a map. A library could write it.
-func (r *reader) lookForPassedMap(s *site, addresses []any) {
-	s.isSeen = r.try(func() {
-		for i := range s.Operands {
-			if p := &s.Operands[i]; p.IsPassed {
-				s.passesMap = s.passesMap || r.kindAt(p, s, addresses) == reflect.Map
-			}
-		}
-	})
-}
-
-// kindAt returns reflect.Invalid for a path that leads nowhere.
-func (r *reader) kindAt(p *wire.Path, s *site, addresses []any) reflect.Kind {
-	defer func() { _ = recover() }()
-	return indirect(r.follow(p, s, addresses)).Kind()
+// lookForMap notes whether a site has a map as an operand, which a library could write.
+func (r *reader) lookForMap(s *site, addresses []any) {
+	s.isSeen = true
+	for i := range s.Operands {
+		isRead := r.try(func() {
+			s.usesMap = s.usesMap || indirect(r.follow(&s.Operands[i], s, addresses)).Kind() == reflect.Map
+		})
+		s.isSeen = s.isSeen && isRead
+	}
 }
 
 // missing stands for the element of a key that a map lacks.
 type missing struct{}
 
-// follow returns the value of a path, the zero Value if there is none or if it is blocked.
+// follow returns the value of a path, the zero Value if there is none or if it is blocked. It needs no rest for the element of a
+// map, because the line itself uses that element.
 func (r *reader) follow(p *wire.Path, s *site, addresses []any) reflect.Value {
 	if !r.mayRead(s.Variables[p.Root]) {
 		return reflect.Value{}

@@ -44,8 +44,9 @@ func awaitRest() {
 	if isQuiet() {
 		return
 	}
+	var underWay awakeTime
 	for began := thisMoment(); ; {
-		runtime.Gosched()
+		yield()
 		requests, counted := unanswered.Load(), countGoroutines()
 		a := survey()
 		isOnTheWay := a.handlers < requests && !hasOtherServer
@@ -53,8 +54,11 @@ func awaitRest() {
 		case a.busy == nil && !isOnTheWay:
 			noteRest(counted, a)
 			return
-		case time.Since(began.wall) > patience && (a.inSystemCall || !began.isHeldUp(a, patience)):
-			restless, hasOtherServer = append(restless, a.busy...), hasOtherServer || a.busy == nil
+		case a.busy == nil && underWay.add() > patience:
+			hasOtherServer = true
+			return
+		case a.busy != nil && time.Since(began.wall) > patience && (a.inSystemCall || !began.isHeldUp(a, patience)):
+			restless = append(restless, a.busy...)
 			return
 		case a.busy == nil || a.inSystemCall:
 			time.Sleep(20 * time.Microsecond) // Go polls the network only while no goroutine can run

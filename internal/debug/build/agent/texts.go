@@ -38,8 +38,8 @@ func isOfRaft(t reflect.Type) bool {
 	return strings.HasPrefix(t.PkgPath(), raftPackage) || strings.HasSuffix(t.PkgPath(), "/walpb")
 }
 
-func isRaftValue(v reflect.Value, typeName string) bool {
-	return v.IsValid() && isOfRaft(v.Type()) && v.Type().Name() == typeName
+func isRaftValue(v reflect.Value, name string) bool {
+	return v.IsValid() && isOfRaft(v.Type()) && v.Type().Name() == name
 }
 
 // field describes a field of a struct.
@@ -91,18 +91,20 @@ func (r *reader) topText(v reflect.Value) string {
 	if v.Type() == reflect.TypeOf(missing{}) {
 		return "(none)"
 	}
+	text := r.text(v, 0)
 	if v.Kind() == reflect.Interface && !v.IsNil() {
 		v = v.Elem()
 	}
-	text := r.text(v, 0)
 	if text == "" {
-		return wire.Opaque + strings.Replace(v.Type().String(), "main.", "", 1)
+		return wire.Opaque + typeName(v) + globalName(v)
 	}
 	if isRaftValue(indirect(v), "Ready") {
 		return wire.IsReady + text
 	}
 	return text
 }
+
+func typeName(v reflect.Value) string { return strings.Replace(v.Type().String(), "main.", "", 1) }
 
 // text returns "" for a value that is not plain.
 func (r *reader) text(v reflect.Value, depth int) string {
@@ -149,18 +151,21 @@ func numberText(v reflect.Value) string {
 // dataText returns the text of a string or of bytes. raftviz can recognise a proposal in it, unless it is readable as it is.
 func dataText(s string) string {
 	head := s[:min(len(s), maxStringBytes)]
-	for len(head) < len(s) && head != "" && !utf8.RuneStart(s[len(head)]) {
+	for len(head) < len(s) && len(head) > maxStringBytes-utf8.UTFMax && !utf8.RuneStart(s[len(head)]) {
 		head = head[:len(head)-1]
 	}
 	isBinary := strings.ContainsFunc(head, func(r rune) bool { return r == utf8.RuneError || r < ' ' && r != '\n' && r != '\t' })
 	if !isBinary && len(head) == len(s) {
 		return strconv.Quote(s)
 	}
-	text := "(" + strconv.Itoa(len(s)) + " bytes)"
-	if !isBinary {
-		text = strconv.Quote(head) + "… " + text
+	quoted, size := strconv.Quote(head), "("+strconv.Itoa(len(s))+" bytes)"
+	if len(head) < len(s) {
+		quoted += "…"
 	}
-	return recognisable(s, text)
+	if isBinary {
+		return recognisable(s, size) + wire.BytesBegin + quoted + wire.BytesEnd
+	}
+	return recognisable(s, quoted+" "+size)
 }
 
 // recognisable returns a text that raftviz replaces if some data is a proposal that it knows.
@@ -185,7 +190,13 @@ func (r *reader) targetText(v reflect.Value, depth int) string {
 	case target.Kind() == reflect.Pointer && v.Kind() == reflect.Pointer, target.Kind() == reflect.Interface:
 		depth++ // a cycle needs no struct
 	}
-	return r.text(target, depth)
+	switch text := r.text(target, depth); {
+	case text != "nil":
+		return text
+	case v.Kind() == reflect.Interface:
+		return "(" + typeName(target) + ")(nil)"
+	}
+	return "&nil"
 }
 
 // plainErrors are the errors of the standard library whose first field is their text.
@@ -221,7 +232,7 @@ func (r *reader) fieldsText(v reflect.Value, depth int) string {
 		}
 		if text := r.text(v.Field(i), depth+1); text == "" {
 			hasOthers = true
-		} else if !slices.Contains(zeroTexts, text) {
+		} else if hasTarget(v.Field(i)) || !slices.Contains(zeroTexts, text) {
 			parts = append(parts, f.name+":"+text)
 		}
 	}
@@ -229,6 +240,10 @@ func (r *reader) fieldsText(v reflect.Value, depth int) string {
 		parts = append(parts, "…")
 	}
 	return "{" + strings.Join(parts, " ") + "}"
+}
+
+func hasTarget(v reflect.Value) bool {
+	return (v.Kind() == reflect.Pointer || v.Kind() == reflect.Interface) && !v.IsNil()
 }
 
 var zeroTexts = []string{"0", "0s", "false", `""`, "nil", "[]", "{}"}
@@ -286,7 +301,10 @@ func (r *reader) listText(v reflect.Value, depth int) string {
 }
 
 func (r *reader) mapText(v reflect.Value, depth int) string {
-	if !r.mayRead(wire.Elements) {
+	if v.IsNil() {
+		return "{}"
+	}
+	if !r.mayReadMap() {
 		return ""
 	}
 	if v.Len() > maxItems || v.Len() > 0 && depth >= maxDepth {

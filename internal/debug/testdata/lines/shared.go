@@ -7,7 +7,10 @@ import (
 	"maps"
 	"net/http"
 	"os"
+	"reflect"
+	"runtime"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -16,6 +19,8 @@ import (
 var cases = map[string]func(){
 	"timers": timers, "block": block, "release": func() { gate <- 2 }, "decode": decode, "feed": feed,
 	"loop": loop, "grow": grow, "queue": queue, "rivals": rivals, "exit": exit, "crash": func() { go crash() },
+	"insert": insert, "empty": empty, "skip": skip, "replace": func() { clear(large); large["new"] = "w" },
+	"assign": assign, "copy": copyAll,
 }
 
 func withCases(next http.Handler) http.Handler {
@@ -91,6 +96,23 @@ func grow() {
 	maps.Copy(large, more)
 }
 
+// assign and copyAll change all values, and keep the length.
+func assign() {
+	for i := range 1200 {
+		large[fmt.Sprint("key ", i)] = "assigned"
+	}
+}
+
+var copied = func() map[string]string {
+	all := map[string]string{}
+	for i := range 1200 {
+		all[fmt.Sprint("key ", i)] = "copied"
+	}
+	return all
+}()
+
+func copyAll() { maps.Copy(large, copied) }
+
 func queue() {
 	buffered := make(chan int, 3)
 	for i := range 3 {
@@ -133,4 +155,61 @@ func exit() {
 func crash() {
 	var none *struct{ n int }
 	none.n++
+}
+
+// insert runs lines beside a library that writes a map. Only one goroutine uses that map, so the program is correct.
+func insert() {
+	var isAtEnd atomic.Bool
+	var done sync.WaitGroup
+	done.Go(func() {
+		maps.Insert(leases, func(yield func(string, int) bool) {
+			for !isAtEnd.Load() && yield("a", 1) {
+			}
+		})
+	})
+	for range 8 {
+		runtime.Gosched()
+		runtime.Gosched() // beside the library
+		runtime.Gosched()
+	}
+	isAtEnd.Store(true)
+	done.Wait()
+}
+
+type refusal struct{}
+
+func (*refusal) Error() string { return "refused" }
+
+type optional struct {
+	Text *string
+	Any  any
+	Err  error
+}
+
+func empty() {
+	var none *refusal
+	var err error = none
+	absent, zero, toNil := optional{}, optional{new(string), 0, err}, &none
+	_, _, _ = absent, zero, toNil // empty values
+}
+
+// skip has receives that only seem to run, and one of a library.
+func skip() {
+	numbers, isWanted := make(chan int, 9), false
+	for i := range 8 {
+		numbers <- i // skipped or not
+	}
+	_ = isWanted && <-numbers > 0
+	total = <-numbers
+	_ = isWanted || <-numbers > 0
+	total = <-numbers
+	switch {
+	case !isWanted, <-numbers > 0:
+	}
+	total = <-numbers
+	for ; isWanted; <-numbers {
+	}
+	total = <-numbers
+	reflect.ValueOf(numbers).Recv()
+	total = <-numbers
 }

@@ -17,7 +17,7 @@ var Sections = []NameSection{
 		},
 		{
 			Name: "applyDoneC", Versions: "≥ 3.5", Writers: "readCommits", Readers: "maybeTriggerSnapshot", Try: ":put x 1",
-			Does: "is closed when the kvstore has applied the puts of a `commit`. A snapshot waits for this.",
+			Does: "is closed when the kvstore has applied the puts of a `commit`. A snapshot waits only for that of its own Ready.",
 		},
 		{
 			Name: "errorC", Writers: "stop, writeError", Readers: "serveHTTPKVAPI, readCommits", Try: ":stop 1",
@@ -245,7 +245,7 @@ var Sections = []NameSection{
 		},
 		{
 			Name: "raftNode.saveSnap", Try: ":snapshot 1",
-			Does: "writes a snapshot file and its record in the WAL. It unlocks older WAL files, and deletes nothing.",
+			Does: "writes a snapshot file, and then the WAL record without which `replayWAL` ignores it. It unlocks older WAL files, and deletes nothing.",
 		},
 		{
 			Name: "raftNode.publishSnapshot", Try: ":walk snapshot",

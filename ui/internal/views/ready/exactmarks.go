@@ -157,14 +157,23 @@ func (v *readyView) markInProgram(part view.ReadyPart) exactMark {
 		return exactMark{}
 	case !isSaved:
 		return newMark(done, paint.In(paint.Good, v.T("sent")))
-	case slices.ContainsFunc(v.Ready, hasFsyncedWAL):
+	case hasFsyncedWAL(v.Ready):
 		return newMark(done, paint.In(paint.Good, v.T("saved with an fsync")))
 	}
 	return exactMark{sign: paint.In(paint.Warn, pendingSign), words: paint.In(paint.Warn, v.T("saved without an fsync"))}
 }
 
-func hasFsyncedWAL(s *view.Step) bool {
-	return slices.ContainsFunc(s.Events, func(e view.Event) bool { return e.Kind == view.SavedWAL && e.Synced })
+// hasFsyncedWAL reports whether the steps of a Ready have fsynced what they have saved. The record of a later snapshot does that too.
+func hasFsyncedWAL(steps []*view.Step) bool {
+	hasSaved := false
+	for _, s := range steps {
+		for _, e := range s.Events {
+			if hasSaved = hasSaved || e.Kind == view.SavedWAL; hasSaved && e.Synced && (e.Kind == view.SavedWAL || e.Kind == view.SavedSnapshot) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // lineOf returns a line of a text, from 1.

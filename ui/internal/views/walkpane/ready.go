@@ -30,12 +30,12 @@ func withExactReady(f *frame.Frame, id view.NodeID, step int, all []linelog.Vari
 		if row.Depth > 0 {
 			continue
 		}
-		field := linelog.Variable{Name: rd.Name + "." + row.Label, Value: formatField(f, rows[i:]), IsUsed: rd.IsUsed && !row.IsEmpty()}
+		field := linelog.Variable{Name: rd.Name + "." + row.Label, IsUsed: rd.IsUsed && !row.IsEmpty()}
+		field.Value, field.Recorded = formatField(f, rows[i:], false), formatField(f, rows[i:], true)
 		switch used := slices.IndexFunc(all, func(v linelog.Variable) bool { return v.Name == field.Name }); {
 		case used >= 0:
-			all[used].Value = field.Value
+			all[used].Value, all[used].Recorded = field.Value, field.Recorded
 		case row.IsEmpty():
-			field.IsConstant = true
 			empty = append(empty, field)
 		default:
 			set = append(set, field)
@@ -56,8 +56,11 @@ func receivedReady(f *frame.Frame, id view.NodeID, step int) string {
 	return ""
 }
 
+// maxListedBytes limits the data of an entry or a snapshot in the list of variables.
+const maxListedBytes = 256
+
 // formatField returns the value of the field that begins with the first row. Each item of a list has a line, and an entry has its gloss.
-func formatField(f *frame.Frame, rows []exact.Row) string {
+func formatField(f *frame.Frame, rows []exact.Row, withBytes bool) string {
 	var text strings.Builder
 	for i, row := range rows {
 		if i > 0 && row.Depth == 0 {
@@ -68,6 +71,9 @@ func formatField(f *frame.Frame, rows []exact.Row) string {
 		}
 		for _, field := range row.Fields {
 			text.WriteString(" " + field.String())
+			if withBytes && len(field.Bytes) > 0 && !strings.Contains(field.Value, `"`) {
+				text.WriteString(" " + field.Quote(maxListedBytes))
+			}
 		}
 		if row.Entry != nil && row.Gloss != nil {
 			text.WriteString(" (" + f.Say(row.Gloss) + ")")

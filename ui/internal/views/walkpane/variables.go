@@ -26,8 +26,6 @@ func format(f *frame.Frame, v linelog.Variable) []paint.Piece {
 		value = paint.In(paint.Accent, v.Before+" → "+v.Value)
 	case v.IsChanged:
 		value.Style = paint.Accent
-	case v.IsConstant && !v.IsUsed:
-		value.Style = paint.Dim
 	}
 	if v.IsOld {
 		return []paint.Piece{name, value, paint.In(paint.Warn, " "+f.T("(old)"))}
@@ -65,9 +63,9 @@ func variablesOfWalk(f *frame.Frame) []linelog.Variable {
 // minCellWidth is the least width of a column of variables.
 const minCellWidth = 38
 
-// drawCells draws the first variables in columns, and returns their number. A long one takes several columns. It also takes
-// several rows if the line uses it, or if it has just changed.
-func drawCells(f *frame.Frame, c grid.Canvas, all []linelog.Variable) (count int) {
+// drawCells draws the first variables in columns, and returns their number and that of their rows. A long one takes several
+// columns. It also takes several rows if the line uses it, or if it has just changed.
+func drawCells(f *frame.Frame, c grid.Canvas, all []linelog.Variable) (count, height int) {
 	const gap, indent = 2, 2
 	cellWidth := c.W() / max(c.W()/minCellWidth, 1)
 	x, y := 0, 0
@@ -93,16 +91,22 @@ func drawCells(f *frame.Frame, c grid.Canvas, all []linelog.Variable) (count int
 			paint.Write(c, indent, y, c.W(), row...)
 		}
 		x = (end + gap + cellWidth - 1) / cellWidth * cellWidth
-		count++
+		count, height = count+1, y+1
 	}
-	return count
+	return count, height
 }
 
 // drawVariables draws the variables of a walk. Its heading names the key that lists all of them.
 func drawVariables(f *frame.Frame, c grid.Canvas) {
 	all := variablesOfWalk(f)
-	shown := drawCells(f, c.Sub(grid.Rect{X: margin, Y: 1, W: c.W() - margin - 1, H: c.H() - 1}), all)
-	does := f.T("list")
+	body := c.Sub(grid.Rect{X: margin, Y: 1, W: c.W() - margin - 1, H: c.H() - 1})
+	varying := slices.DeleteFunc(slices.Clone(all), func(v linelog.Variable) bool { return v.IsConstant && !v.IsUsed })
+	shown, rows := drawCells(f, body, varying)
+	if folded := len(all) - len(varying); folded > 0 && rows < body.H() {
+		body.Within(0, body.H()-1, body.W(), paint.Faint, f.F("constants and values of libraries: %d", folded))
+		shown += folded
+	}
+	does := f.T("whole values")
 	if shown < len(all) {
 		does = f.F("%d more", len(all)-shown)
 	}
@@ -119,7 +123,7 @@ func ListVariables(f *frame.Frame) string { return list(f, variablesOfWalk(f)) }
 
 func list(f *frame.Frame, all []linelog.Variable) string {
 	lines := say.Each(all, func(v linelog.Variable) string {
-		if strings.Contains(v.Value, "\n") { // a list of the exact Ready
+		if v.Value = linelog.Whole(v); strings.Contains(v.Value, "\n") { // a list of the exact Ready
 			return v.Name + " = " + v.Value
 		}
 		v.Name += " ="
@@ -128,7 +132,7 @@ func list(f *frame.Frame, all []linelog.Variable) string {
 	if slices.ContainsFunc(all, func(v linelog.Variable) bool { return v.IsOld }) {
 		lines = append(lines, "", whyOld(f))
 	}
-	if slices.ContainsFunc(all, func(v linelog.Variable) bool { return strings.Contains(v.Value, "…") }) {
+	if slices.ContainsFunc(all, func(v linelog.Variable) bool { return strings.Contains(linelog.Whole(v), "…") }) {
 		lines = append(lines, "", f.T("… stands for a part of a value that is too long or too deep to record."))
 	}
 	return strings.Join(lines, "\n")

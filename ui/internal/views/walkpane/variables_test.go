@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"raftviz/cluster/debuggee/linelog"
+	"raftviz/cluster/debuggee/wire"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 )
@@ -30,9 +31,16 @@ func TestOnlyAUsedOrChangedVariableTakesSeveralRows(t *testing.T) {
 		{Name: "used", Value: long, IsUsed: true}, {Name: "a", Value: "1"}, {Name: "b", Value: "2"}, {Name: "other", Value: long}, {Name: "c", Value: "3"},
 	}
 	g := grid.New(76, 4)
-	count := drawCells(&frame.Frame{}, g.Canvas(), all)
+	count, _ := drawCells(&frame.Frame{}, g.Canvas(), all)
 	rows := strings.Split(g.Render(grid.Plain()), "\n")
 	if count != 4 || !strings.Contains(rows[1], "end") || strings.Index(rows[2], "b 2") != 38 || !strings.Contains(rows[3], "…") {
 		t.Errorf("%d variables are drawn:\n%s", count, strings.Join(rows, "\n"))
+	}
+}
+
+func TestTheListHasTheBytesOfAValue(t *testing.T) {
+	v := linelog.Variable{Name: "prop", Value: "(put x=1)", Recorded: "(put x=1)" + wire.BytesBegin + `"\x1f\x7f"` + wire.BytesEnd}
+	if got, want := list(&frame.Frame{}, []linelog.Variable{v}), `prop = (put x=1) "\x1f\x7f"`; got != want {
+		t.Errorf("got %s, want %s", got, want)
 	}
 }
