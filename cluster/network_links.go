@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"raftviz/cluster/internal/setting"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -15,8 +16,8 @@ func (l *Lab) SetLink(rule view.LinkRule) error {
 			return err
 		}
 	}
-	if rule.MinDelay < 0 || rule.MaxDelay < rule.MinDelay || rule.MaxDelay > MaxTicks {
-		return say.Errorf("link: delay=%d..%d is out of range; 0-%d is allowed, the smaller one first", rule.MinDelay, rule.MaxDelay, MaxTicks)
+	if rule.MinDelay < 0 || rule.MaxDelay < rule.MinDelay || rule.MaxDelay > setting.MaxTicks {
+		return say.Errorf("link: delay=%d..%d is out of range; 0-%d is allowed, the smaller one first", rule.MinDelay, rule.MaxDelay, setting.MaxTicks)
 	}
 	if rule.LossPercent < 0 || rule.LossPercent > 100 {
 		return say.Errorf("link: loss=%d%% is out of range; 0%%-100%% is allowed", rule.LossPercent)

@@ -10,7 +10,7 @@ import (
 
 // StoreRestart has the options of Lab.RestartWithStore.
 type StoreRestart struct {
-	// Applied is the value of raft's Config.Applied, at most MaxEntries. If it is nil, the node sets it to its store's index.
+	// Applied is the value of raft's Config.Applied, at most setting.MaxEntries. If it is nil, the node sets it to its store's index.
 	Applied *uint64
 	// InStages runs only the first stage of the start, like RestartInStages.
 	InStages bool

@@ -9,6 +9,7 @@ import (
 	"raftviz/cluster/explain/readycause"
 	"raftviz/cluster/explain/why"
 	"raftviz/cluster/explain/whycause"
+	"raftviz/cluster/internal/setting"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -70,9 +71,9 @@ func numbersInFlight(v *view.View) []string {
 }
 
 // anIndexOrMessage is the type of the second argument of "why". The screen shows the number of a message as #10.
-var anIndexOrMessage = oneWord(number(1, cluster.MaxEntries).allowed, 0,
+var anIndexOrMessage = oneWord(number(1, setting.MaxEntries).allowed, 0,
 	func(word string) (int, error) {
-		return readNumber(strings.TrimPrefix(word, "#"), 1, cluster.MaxEntries)
+		return readNumber(strings.TrimPrefix(word, "#"), 1, setting.MaxEntries)
 	}, strconv.Itoa)
 
 // whyReady returns the output of "why ready". node is "" if the user has named none.

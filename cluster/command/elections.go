@@ -2,6 +2,7 @@ package command
 
 import (
 	"raftviz/cluster"
+	"raftviz/cluster/internal/setting"
 )
 
 // electionSpecs decide when a node campaigns.
@@ -27,7 +28,7 @@ var electionSpecs = []*Spec{
 	},
 	{
 		Name:    "timeout",
-		Params:  []Param{{Name: "N", Type: upNode}, {Name: "TICKS", Type: number(1, 2*cluster.MaxTicks-1)}},
+		Params:  []Param{{Name: "N", Type: upNode}, {Name: "TICKS", Type: number(1, 2*setting.MaxTicks-1)}},
 		Summary: "set a node's current randomized election timeout",
 		Help: `TICKS must be from E to 2*E-1, where E is the cluster's setting "election". raft chooses from the ` +
 			"same range. The timeout is valid until raft chooses the next one.",

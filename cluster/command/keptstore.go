@@ -3,8 +3,8 @@ package command
 import (
 	"strconv"
 
-	"raftviz/cluster"
 	"raftviz/cluster/internal/pin"
+	"raftviz/cluster/internal/setting"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -15,14 +15,14 @@ import (
 const ofStore = "store"
 
 // anAppliedIndex is ofStore or a number, as a text. It is "" if it is left out.
-var anAppliedIndex = oneWord(say.New("%s, or 0-%d", ofStore, cluster.MaxEntries), "",
+var anAppliedIndex = oneWord(say.New("%s, or 0-%d", ofStore, setting.MaxEntries), "",
 	func(word string) (string, error) {
 		if word == ofStore {
 			return word, nil
 		}
-		index, err := readNumber(word, 0, cluster.MaxEntries)
+		index, err := readNumber(word, 0, setting.MaxEntries)
 		if err != nil {
-			return "", say.Errorf("is no index; %s or 0-%d is allowed", ofStore, cluster.MaxEntries)
+			return "", say.Errorf("is no index; %s or 0-%d is allowed", ofStore, setting.MaxEntries)
 		}
 		return strconv.Itoa(index), nil
 	},

@@ -9,6 +9,7 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 
 	"raftviz/cluster"
+	"raftviz/cluster/internal/setting"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -51,7 +52,7 @@ var messageSpecs = []*Spec{
 	},
 	{
 		Name:     "delay",
-		Params:   []Param{{Name: "WHICH", Type: which}, {Name: "TICKS", Type: number(1, cluster.MaxTicks)}},
+		Params:   []Param{{Name: "WHICH", Type: which}, {Name: "TICKS", Type: number(1, setting.MaxTicks)}},
 		Summary:  "set when messages in flight arrive, in ticks from now",
 		Help:     whichHelp,
 		Examples: []string{"delay #41 3", "delay 1->3 MsgApp 5"},
@@ -188,7 +189,7 @@ func linkRule(l *cluster.Lab, a Args) view.LinkRule {
 type tickRange struct{ min, max int }
 
 // delayRange is the type of the option delay: a range of ticks, "2..5", or one number, "3".
-var delayRange = oneWord(say.New("a number or a range of ticks, 0-%d", cluster.MaxTicks), (*tickRange)(nil), readRange,
+var delayRange = oneWord(say.New("a number or a range of ticks, 0-%d", setting.MaxTicks), (*tickRange)(nil), readRange,
 	func(r *tickRange) string {
 		switch {
 		case r == nil:
@@ -204,8 +205,8 @@ func readRange(word string) (*tickRange, error) {
 	if !isRange {
 		last = first
 	}
-	low, errLow := readNumber(first, 0, cluster.MaxTicks)
-	high, errHigh := readNumber(last, 0, cluster.MaxTicks)
+	low, errLow := readNumber(first, 0, setting.MaxTicks)
+	high, errHigh := readNumber(last, 0, setting.MaxTicks)
 	if err := cmp.Or(errLow, errHigh); err != nil {
 		return nil, err
 	}

@@ -56,7 +56,7 @@ func TestHelpParserAndValidateFollowTheRangeOfASetting(t *testing.T) {
 				t.Errorf("%s=%d: the parser returns %v", r.Key, value, err)
 			}
 			s := cluster.Defaults()
-			s.Raft, s.Election = view.Versions{r.Since}, cluster.MaxTicks
+			s.Raft, s.Election = view.Versions{r.Since}, setting.MaxTicks
 			r.Set(&s, value)
 			isLeftOut := value == 0 && r.Default == nil
 			if err := s.Validate(); (err == nil) != (allowed || isLeftOut) {

@@ -5,8 +5,8 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster"
 	"raftviz/cluster/explore/internal/engine"
+	"raftviz/cluster/internal/setting"
 	"raftviz/cluster/view"
 )
 
@@ -239,6 +239,6 @@ func (r *aimedRun) keepCopy(m *view.Message) int {
 	r.do("duplicate #%d", m.ID)
 	flights := r.lab.InFlight()
 	id := flights[len(flights)-1].ID
-	r.do("delay #%d %d", id, cluster.MaxTicks)
+	r.do("delay #%d %d", id, setting.MaxTicks)
 	return id
 }

@@ -188,3 +188,6 @@ func FreePort() int {
 		}
 	}
 }
+
+// LongestElection is an election timeout with which a busy machine does not change the leader of a live cluster.
+const LongestElection = 1000

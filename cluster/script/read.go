@@ -19,9 +19,6 @@ import (
 	"raftviz/cluster/view"
 )
 
-// MaxSize is the maximum size of a script, in bytes.
-const MaxSize = userfile.MaxScriptBytes
-
 // maxErrors is the maximum number of wrong lines in an error.
 const maxErrors = 10
 
@@ -83,7 +80,7 @@ func Open(path string, stdin io.Reader) (*Script, error) {
 
 // ReadFile is ReadAs for a script.
 func ReadFile(path string, stdin io.Reader) (name, text string, err error) {
-	return ReadAs(path, stdin, userfile.Script.Noun, MaxSize)
+	return ReadAs(path, stdin, userfile.Script.Noun, userfile.MaxScriptBytes)
 }
 
 // ReadAs returns the text of a file that a user has written, and its name for errors. It accepts the Unicode
@@ -98,9 +95,6 @@ func ReadAs(path string, stdin io.Reader, noun say.Word, maxBytes int) (name, te
 	text, err = userfile.Local.Read(path, kind)
 	return path, text, err
 }
-
-// WithHome replaces a ~ at the beginning of a typed path, as a shell does, unless a file has exactly that path.
-func WithHome(path string) string { return userfile.Local.WithHome(path) }
 
 // OpenFor is like Open for a script that runs on an existing cluster. The lines can name its members, and
 // cannot start another cluster.

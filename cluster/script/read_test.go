@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/userfile"
 )
 
 func TestReadSaysWhatIsWrongWithAScript(t *testing.T) {
@@ -14,7 +15,7 @@ func TestReadSaysWhatIsWrongWithAScript(t *testing.T) {
 		{"binary", "settle\n\x00", "stdin: is a binary file; a script is UTF-8 text"},
 		{"not UTF-8", "settle\nnote \xff\n", "stdin:2: the line is not UTF-8 text"},
 		{"control character", "settle\nnote \x1b[31m\n", `stdin:2: the line has the control character '\x1b'; a command is one line of text`},
-		{"too large", strings.Repeat("# 34567\n", MaxSize/8) + "\n", "stdin: is too large; a script has at most 16 MiB"},
+		{"too large", strings.Repeat("# 34567\n", userfile.MaxScriptBytes/8) + "\n", "stdin: is too large; a script has at most 16 MiB"},
 		{"huge line", "settle\n\nnote " + strings.Repeat("x", command.MaxLine), "stdin:3: the line is 65541 bytes long; at most 65536 are allowed"},
 		{"several lines", "settle\ntik\n\ntick 12", "stdin:2: unknown command \"tik\"; did you mean tick?\nstdin:4: tick: \"12\" is out of range; nodes are 1-9; \"run 12\" runs that many ticks"},
 		{"second cluster", "cluster\ncluster", "stdin:2: cluster: there is a cluster already; in a script, only the first command can start one"},
@@ -71,7 +72,7 @@ func TestOpenRefusesALargeFile(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := f.WriteString(strings.Repeat("# 34567\n", MaxSize/8+1)); err != nil {
+	if _, err := f.WriteString(strings.Repeat("# 34567\n", userfile.MaxScriptBytes/8+1)); err != nil {
 		t.Fatal(err)
 	}
 	if err := f.Truncate(100 << 20); err != nil {

@@ -14,6 +14,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/disk"
 	"raftviz/cluster/endpoint"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/internal/live"
@@ -94,7 +95,7 @@ func measureMemory(b *testing.B, tick time.Duration, load func(*cluster.Live)) {
 
 		config := live.Config{Settings: live.Defaults(3), DataDir: b.TempDir(), Keep: defaultKeep, Tick: tick}
 		config.Peers = []string{"http://127.0.0.1:0", "http://127.0.0.1:0", "http://127.0.0.1:0"}
-		config.Settings.Election = cluster.MaxTicks // a busy machine must not change the leader
+		config.Settings.Election = labtest.LongestElection // a busy machine must not change the leader
 		c, err := live.Start(config)
 		if err != nil {
 			b.Fatal(err)

@@ -63,7 +63,7 @@ func startSteady(t *testing.T, change func(*Config)) *fixture {
 	t.Helper()
 	f := startCluster(t, 3, func(c *Config) {
 		c.waitForWire = awaitArrival
-		if c.Settings.Election = cluster.MaxTicks; change != nil {
+		if c.Settings.Election = labtest.LongestElection; change != nil {
 			change(c)
 		}
 	})

@@ -93,7 +93,7 @@ func (p *processes) config(id int, peers []string, join bool) Config {
 	s.Snapshot, s.CatchUp = 50, 10
 	s.Election = int(time.Second / testTick) // on a busy machine, a leader can need over ten ticks for one fsync
 	if p.steady {
-		s.Election = cluster.MaxTicks
+		s.Election = labtest.LongestElection
 	}
 	return Config{Settings: s, Peers: peers, Node: view.NodeID(id), Join: join, DataDir: p.dirs[id-1], Tick: testTick, promisedTime: p.promisedTime}
 }

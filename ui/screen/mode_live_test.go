@@ -8,7 +8,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"raftviz/cluster"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
 	"raftviz/internal/live"
 	"raftviz/ui/frame"
@@ -17,7 +17,7 @@ import (
 
 // startLive starts a live cluster of three nodes on free ports. The caller must close it. Only
 // commands start elections, so a busy machine cannot change the leader.
-func startLive() (*live.Cluster, error) { return startLiveWith(cluster.MaxTicks) }
+func startLive() (*live.Cluster, error) { return startLiveWith(labtest.LongestElection) }
 
 // startLiveWith is startLive with this election timeout.
 func startLiveWith(election int) (*live.Cluster, error) {

@@ -10,6 +10,7 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
+	"raftviz/cluster/userfile"
 	"raftviz/ui/internal/link"
 	"raftviz/walkthrough"
 )
@@ -25,7 +26,7 @@ func openFiles(m *Model, args []string) {
 		openLink(m, fragment)
 		return
 	}
-	paths := say.Each(args, script.WithHome)
+	paths := say.Each(args, userfile.Local.WithHome)
 	switch {
 	case slices.ContainsFunc(paths, func(path string) bool { return !isScript(path) && !hasLessons(path) }):
 		m.prepare("open "+strings.Join(args, " "), func(ctx context.Context) (Options, error) {

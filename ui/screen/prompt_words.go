@@ -7,7 +7,7 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/say"
-	"raftviz/cluster/script"
+	"raftviz/cluster/userfile"
 )
 
 // PromptWord is a line of the prompt that the screen runs itself, because it is not about the cluster: it
@@ -136,7 +136,7 @@ func runWalk(m *Model, args []string) {
 			return
 		}
 	}
-	m.lessons.Open(m, script.WithHome(args[0]), step, whyNoFiles(m) == "")
+	m.lessons.Open(m, userfile.Local.WithHome(args[0]), step, whyNoFiles(m) == "")
 }
 
 // openQuiz opens the practice lesson whose title has the words, or else the next one.

@@ -8,7 +8,7 @@ import (
 
 	"raftviz/cluster/disk"
 	"raftviz/cluster/say"
-	"raftviz/cluster/script"
+	"raftviz/cluster/userfile"
 	"raftviz/ui/internal/dialog"
 	"raftviz/ui/internal/link"
 )
@@ -84,9 +84,9 @@ func saveScreenshot(m *Model, args []string) {
 	}
 	picture := m.draw().SVG(m.display().Look(m.appearance.Theme))
 	if disk.OutputsAreDownloads {
-		_ = os.Remove(script.WithHome(args[0])) // there need not be an earlier one
+		_ = os.Remove(userfile.Local.WithHome(args[0])) // there need not be an earlier one
 	}
-	if err := disk.CreateOutput(script.WithHome(args[0]), []byte(picture)); err != nil {
+	if err := disk.CreateOutput(userfile.Local.WithHome(args[0]), []byte(picture)); err != nil {
 		m.ShowError(m.F("%s: %v", "screenshot", err))
 		return
 	}

@@ -2,12 +2,12 @@ package setting
 
 import "raftviz/cluster/view"
 
-// The limits that package cluster exports and describes.
+// The highest values of settings and of arguments of commands.
 const (
-	MaxTicks    = 1000
-	MaxEntries  = 1_000_000_000
+	MaxTicks    = 1000          // an election timeout, or the delay of a message
+	MaxEntries  = 1_000_000_000 // log entries, and the index of an entry
 	MaxBytes    = 1 << 30
-	MaxInflight = 100_000
+	MaxInflight = 100_000 // MsgApps in flight to one follower
 )
 
 // Rows has the settings in the order in which a command prints them.

@@ -9,7 +9,6 @@ import (
 	"testing"
 	"time"
 
-	"raftviz/cluster"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
@@ -30,7 +29,7 @@ type served struct {
 func anyPort(view.NodeID) int { return 0 }
 
 // serve starts the cluster and serves its API. Only the test starts elections, so a busy machine cannot change the leader.
-func serve(t *testing.T) *served { return serveWith(t, 100*time.Millisecond, cluster.MaxTicks) }
+func serve(t *testing.T) *served { return serveWith(t, 100*time.Millisecond, labtest.LongestElection) }
 
 func serveWith(t *testing.T, tick time.Duration, electionTicks int) *served {
 	t.Helper()
@@ -218,7 +217,7 @@ func TestASecondChangeIsAConflict(t *testing.T) {
 // Status 204 does not mean a commit, as in raftexample. With wait=commit it does.
 func TestWaitForCommitFailsWithoutAQuorum(t *testing.T) {
 	t.Parallel()
-	s := serveWith(t, 10*time.Millisecond, cluster.MaxTicks)
+	s := serveWith(t, 10*time.Millisecond, labtest.LongestElection)
 	leader, follower, other := s.awaitLeader()
 	s.do("partition %d | %d,%d", leader, follower, other)
 	s.check(leader, "PUT", "/x", "1", 204, "")

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"raftviz/cluster"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 )
 
@@ -45,7 +45,7 @@ func TestAChangeThatWaitsIsAppliedWhenItIsAnswered(t *testing.T) {
 
 func TestAChangeThatWaitsFailsWithoutAQuorum(t *testing.T) {
 	t.Parallel()
-	s := serveWith(t, 10*time.Millisecond, cluster.MaxTicks)
+	s := serveWith(t, 10*time.Millisecond, labtest.LongestElection)
 	leader, follower, other := s.awaitLeader()
 	s.eventually("the leader has finished its Ready", func(v *view.View) bool { return v.Node(leader).Ready == nil })
 	s.do("partition %d | %d,%d", leader, follower, other)
