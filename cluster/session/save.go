@@ -85,8 +85,8 @@ func (b *branch) file(command string) (string, error) {
 }
 
 func checkSize(command, text string) error {
-	if len(text) > script.MaxSize {
-		return say.Errorf("%s: the session would have %d bytes; a script has at most %d", command, len(text), script.MaxSize)
+	if len(text) > userfile.MaxScriptBytes {
+		return say.Errorf("%s: the session would have %d bytes; a script has at most %d", command, len(text), userfile.MaxScriptBytes)
 	}
 	return nil
 }

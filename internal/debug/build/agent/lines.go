@@ -335,7 +335,7 @@ func flushLines(endsCommand bool) {
 
 func describeRest() *wire.Rest {
 	r, rest := newReader(), &wire.Rest{}
-	r.endsCommand = true
+	r.othersRun = r.othersRun && countsRunnable() // otherwise the end of the command has to show that
 	for _, f := range frames {
 		if f.site.IsHeld { // other goroutines can have changed its variables since it has stopped
 			f.record(r, wire.Run{Site: f.site.Number}, f.site, f.addresses)

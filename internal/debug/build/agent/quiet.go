@@ -88,12 +88,13 @@ func yield() {
 // runnable is guarded by linesMu.
 var runnable = []metrics.Sample{{Name: "/sched/goroutines/runnable:goroutines"}}
 
-// othersRest reports whether the other goroutines of the program wait. isKnown is false if Go does not count them.
-func othersRest() (rest, isKnown bool) {
+// othersCanRun reports whether another goroutine of the program waits only for the processor, or Go does not count those.
+func othersCanRun() bool {
 	metrics.Read(runnable)
-	isKnown = runnable[0].Value.Kind() == metrics.KindUint64
-	return isKnown && runnable[0].Value.Uint64() <= yielding.Load(), isKnown
+	return !countsRunnable() || runnable[0].Value.Uint64() > yielding.Load()
 }
+
+func countsRunnable() bool { return runnable[0].Value.Kind() == metrics.KindUint64 }
 
 const (
 	// minGarbageBytes is the least growth of the heap between two collections.

@@ -19,12 +19,12 @@ type reader struct {
 	written []string
 	// isBlocked is set if the present value has a part that they can write.
 	isBlocked bool
-	// endsCommand is set if the program has come to rest.
-	endsCommand bool
+	// othersRun is set unless all other goroutines are known to wait.
+	othersRun bool
 }
 
 func newReader() *reader {
-	r := new(reader)
+	r := &reader{othersRun: othersCanRun()}
 	for _, f := range frames {
 		if f.writes != nil && !f.isSuspended {
 			r.written = append(r.written, f.writes.Writes...)
@@ -41,8 +41,7 @@ func (r *reader) mayRead(name string) bool {
 
 // mayReadMap reports whether it is safe to look through a map. Go can have interrupted a goroutine in the middle of a write.
 func (r *reader) mayReadMap() bool {
-	rest, isKnown := othersRest()
-	r.isBlocked = r.isBlocked || !rest && (isKnown || !r.endsCommand)
+	r.isBlocked = r.isBlocked || r.othersRun
 	return r.mayRead(wire.Elements)
 }
 

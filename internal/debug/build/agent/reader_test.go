@@ -46,21 +46,21 @@ func TestATextIsTrueAndSaysWhatItLeavesOut(t *testing.T) {
 	var itself any
 	itself = &itself
 	for want, address := range map[string]any{
-		"3":                           new(loud(3)),
-		"1.5s":                        new(1500 * time.Millisecond),
-		"7":                           counter,
-		`error "no"`:                  new(errors.New("no")),
-		"nil":                         new(error),
-		`"a\nb"`:                      new([]byte("a\nb")),
-		"(2 bytes)":                   new("\x00\x01"),
-		"[1, 2, 3, 4, 5, … 6 in all]": new([]int{1, 2, 3, 4, 5, 6}),
-		`{"a":1, "b":2}`:              new(map[string]int{"b": 2, "a": 1}),
-		"{… 6 keys}":                  new(map[int]int{1: 1, 2: 2, 3: 3, 4: 4, 5: 5, 6: 6}),
-		"{Count:1 …}":                 &guarded{Count: 1},
-		"{…}":                         (*borrowed)(strings.NewReader("private")),
-		"…":                           &itself,
-		wire.Opaque + "chan int":      new(make(chan int)),
-		wire.Opaque + "*sync.Map":     new(new(sync.Map)),
+		"3":                               new(loud(3)),
+		"1.5s":                            new(1500 * time.Millisecond),
+		"7":                               counter,
+		`error "no"`:                      new(errors.New("no")),
+		"nil":                             new(error),
+		`"a\nb"`:                          new([]byte("a\nb")),
+		"(2 bytes)\x0e\"\\x00\\x01\"\x0f": new("\x00\x01"),
+		"[1, 2, 3, 4, 5, … 6 in all]":     new([]int{1, 2, 3, 4, 5, 6}),
+		`{"a":1, "b":2}`:                  new(map[string]int{"b": 2, "a": 1}),
+		"{… 6 keys}":                      new(map[int]int{1: 1, 2: 2, 3: 3, 4: 4, 5: 5, 6: 6}),
+		"{Count:1 …}":                     &guarded{Count: 1},
+		"{…}":                             (*borrowed)(strings.NewReader("private")),
+		"…":                               &itself,
+		wire.Opaque + "chan int":          new(make(chan int)),
+		wire.Opaque + "*sync.Map":         new(new(sync.Map)),
 
 		`{name:"a" next:{name:"a" next:{name:"a" next:{name:"a" next:{…}}}}}`: cycle,
 		`"a` + strings.Repeat("é", 29) + `"… (81 bytes)`:                      new("a" + strings.Repeat("é", 40)),
@@ -74,20 +74,22 @@ func TestATextIsTrueAndSaysWhatItLeavesOut(t *testing.T) {
 func TestWhatAnotherGoroutineCanWriteIsNotRead(t *testing.T) {
 	value := &guarded{Count: 1, table: map[string]int{"a": 1}}
 	for _, tt := range []struct {
-		name     string
-		other    Frame
-		isUnread bool
+		name  string
+		other Frame
+		// isRunnable is set if the other goroutine waits only for the processor.
+		isRunnable, isUnread bool
 	}{
-		{"another field", Frame{writes: &site{Site: wire.Site{Writes: []string{"name"}}, isSeen: true}}, false},
-		{"a field", Frame{writes: &site{Site: wire.Site{Writes: []string{"Count"}}, isSeen: true}}, true},
-		{"an element", Frame{writes: &site{Site: wire.Site{Writes: []string{wire.Elements}}, isSeen: true}}, true},
-		{"through a pointer", Frame{writes: &site{Site: wire.Site{Writes: []string{wire.Anything}}, isSeen: true}}, true},
-		{"a call that has a map", Frame{writes: &site{passesMap: true, isSeen: true}}, true},
-		{"a call with unknown arguments", Frame{writes: &site{}}, true},
-		{"a caller of the user's function", Frame{writes: &site{passesMap: true}, isSuspended: true}, false},
+		{"another field", Frame{writes: &site{Site: wire.Site{Writes: []string{"name"}}}}, false, false},
+		{"a field", Frame{writes: &site{Site: wire.Site{Writes: []string{"Count"}}}}, false, true},
+		{"an element", Frame{writes: &site{Site: wire.Site{Writes: []string{wire.Elements}}}}, false, true},
+		{"through a pointer", Frame{writes: &site{Site: wire.Site{Writes: []string{wire.Anything}}}}, false, true},
+		{"an interrupted call", Frame{writes: &site{}}, true, true},
+		{"a caller of the user's function", Frame{writes: &site{Site: wire.Site{Writes: []string{"Count"}}}, isSuspended: true}, false, false},
 	} {
 		frames = []*Frame{&tt.other}
-		if got := textOf(newReader(), value); (got == wire.Unreadable) != tt.isUnread {
+		r := newReader()
+		r.othersRun = tt.isRunnable // the test's process has goroutines of its own
+		if got := textOf(r, value); (got == wire.Unreadable) != tt.isUnread {
 			t.Errorf("%s: got %q", tt.name, got)
 		}
 	}
@@ -95,8 +97,8 @@ func TestWhatAnotherGoroutineCanWriteIsNotRead(t *testing.T) {
 }
 
 func TestAnArgumentThatIsAMapIsNoticed(t *testing.T) {
-	s := &site{Site: wire.Site{Variables: []string{"g"}, Operands: []wire.Path{{Parts: []wire.Part{{Field: "table"}}, IsPassed: true}}}}
-	if new(reader).lookForPassedMap(s, []any{new(&guarded{})}); !s.passesMap || !s.isSeen {
+	s := &site{Site: wire.Site{Variables: []string{"g"}, Operands: []wire.Path{{Parts: []wire.Part{{Field: "table"}}}}}}
+	if new(reader).lookForMap(s, []any{new(&guarded{})}); !s.usesMap || !s.isSeen {
 		t.Errorf("got %+v", s)
 	}
 }
