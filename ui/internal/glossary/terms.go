@@ -132,7 +132,7 @@ var Terms = []Term{
 	{"WAL", "The WAL is the write-ahead log on disk. A node saves entries and HardStates there before it acknowledges entries or grants a vote.", "etcd server/wal"},
 	{"fsync", "An fsync waits until the operating system has written a file to the disk. Only then is the data sure to survive a power loss.", "etcd server/wal"},
 	{"record", "A record is one part of the WAL, such as an entry, a HardState or the position of a snapshot. Each record has a checksum.", "etcd server/wal/walpb"},
-	{"walpb.Snapshot", "This WAL record has the index, the term and the ConfState of a snapshot, but no data. A start opens the WAL at it. A snapshot file without one can be left over from a crash, so raft must not start from it.", "etcd server/wal/walpb"},
+	{"walpb.Snapshot", "This WAL record has the index, the term and the ConfState of a snapshot, but no data. A start opens the WAL at it. A file without one can be left over from a crash, so raft must not use it.", "etcd server/wal/walpb"},
 	{"ValidSnapshotEntries", "ValidSnapshotEntries returns the WAL's records of snapshots, up to the saved commit index. A start loads the newest snapshot file that has such a record.", "etcd server/wal"},
 	{"Where", "A crash loses data in the WAL's buffer. A power loss also loses data that the operating system has not written to the disk. Only fsynced data is safe.", "etcd server/wal"},
 	{"file", "This file is in the node's data directory.", "etcd server/wal, server/etcdserver/api/snap"},
