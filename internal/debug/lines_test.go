@@ -161,7 +161,7 @@ func survivesTimers(r run) {
 
 func survivesALibrary(r run) {
 	r.do(elected + strings.Repeat("http GET /run/insert via 1; ", 3))
-	for _, l := range r.ran("// beside the library") {
+	for _, l := range r.ran("// beside the library") { // Go has interrupted the library, or this line would not run
 		if v := linelog.Named("leases", l.Variables())[0]; !v.IsOld {
 			r.t.Fatalf("the map was read while a library wrote it: %+v", v)
 		}

@@ -119,9 +119,9 @@ func leadsToACall(s *screen) {
 	s.Click("fillStorage  ")
 	s.walksAt("n1", "func fillStorage(")
 	s.Shows("constants and values of libraries: ")
-	s.Lacks("walDir \"")
+	s.Lacks("keptEntries -1")
 	s.Click("variables before")
-	s.Shows("appliedIndex = 0", "walDir = ")
+	s.Shows("appliedIndex = 0", "keptEntries = -1")
 }
 
 func leadsToAFunction(s *screen) {

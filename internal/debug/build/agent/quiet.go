@@ -76,26 +76,6 @@ func isQuiet() bool {
 	return false
 }
 
-// yielding is 1 while the agent lets the program run.
-var yielding atomic.Uint64
-
-func yield() {
-	yielding.Store(1)
-	runtime.Gosched()
-	yielding.Store(0)
-}
-
-// runnable is guarded by linesMu.
-var runnable = []metrics.Sample{{Name: "/sched/goroutines/runnable:goroutines"}}
-
-// othersCanRun reports whether another goroutine of the program waits only for the processor, or Go does not count those.
-func othersCanRun() bool {
-	metrics.Read(runnable)
-	return !countsRunnable() || runnable[0].Value.Uint64() > yielding.Load()
-}
-
-func countsRunnable() bool { return runnable[0].Value.Kind() == metrics.KindUint64 }
-
 const (
 	// minGarbageBytes is the least growth of the heap between two collections.
 	minGarbageBytes = 8 << 20

@@ -19,12 +19,12 @@ type reader struct {
 	written []string
 	// isBlocked is set if the present value has a part that they can write.
 	isBlocked bool
-	// othersRun is set unless all other goroutines are known to wait.
+	// othersRun is set unless all other goroutines are known to rest.
 	othersRun bool
 }
 
 func newReader() *reader {
-	r := &reader{othersRun: othersCanRun()}
+	r := &reader{othersRun: canBeInterrupted()}
 	for _, f := range frames {
 		if f.writes != nil && !f.isSuspended {
 			r.written = append(r.written, f.writes.Writes...)
