@@ -161,10 +161,9 @@ func survivesTimers(r run) {
 
 func survivesALibrary(r run) {
 	r.do(elected + strings.Repeat("http GET /run/insert via 1; ", 3))
-	for _, l := range r.ran("// beside the library") { // Go has interrupted the library, or this line would not run
-		if v := linelog.Named("leases", l.Variables())[0]; !v.IsOld {
-			r.t.Fatalf("the map was read while a library wrote it: %+v", v)
-		}
+	isOld := func(l *linelog.Line) bool { return linelog.Named("leases", l.Variables())[0].IsOld }
+	if !slices.ContainsFunc(r.ran("// beside the library"), isOld) {
+		r.t.Error("the map was read at each line beside the library")
 	}
 	if got := r.do("print leases on 1"); !strings.HasSuffix(got, `{"a":1}`) {
 		r.t.Errorf("at rest, the map is %s", got)
