@@ -51,10 +51,8 @@ var exceptionsByReason = map[string]map[string]string{
 		"replication 12": "MsgApp", "replication 12 after": "MsgApp", "snapshot 14": "MsgSnap",
 	},
 	"is in the source of etcd or raftexample, which the text quotes": {
-		"read-raftexample 5": "newKVStore", "read-raftexample 5 after": "newKVStore", "read-raftexample 6": "newRaftNode errorC",
-		"read-raftexample 6 after": "errorC", "read-raftexample 7": "replayWAL", "read-raftexample 9": "startRaft",
-		"read-raftexample 9 after": "RestartNode", "read-raftexample 10": "node.Propose", "read-raftexample 14 after": "errorC",
-		"read-raftexample 16": "lastIndex MsgSnap newKVStore processMessages readCommits",
+		"read-raftexample 6": "errorC", "read-raftexample 6 after": "errorC", "read-raftexample 14 after": "errorC",
+		"read-raftexample 16": "lastIndex MsgSnap",
 		"figure8 7":           "commitTo maxIndex maybeCommit", "loop 6": "raft.Node raft.RawNode", "members 13 after": "stopWithDelay",
 		"minority 11 after": "Propose",
 		"reads 10":          "linearizableReadLoop",
