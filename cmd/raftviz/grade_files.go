@@ -97,6 +97,7 @@ func (c *collector) addFolder(folder homework) error {
 			c.files = append(c.files, file) // its line says that it cannot be read
 		case entry.Type().IsRegular() && gradebook.IsZip(path) && !isMacMetadata(entry.Name()):
 			return c.addZip(file)
+		case filepath.Ext(path) == ".csv" && beginningOf(path, len(grade.AnswersHeadings)) == grade.AnswersHeadings: // serve has written it
 		case !entry.IsDir():
 			file.skipped = whySkipped(c.goal, path, entry)
 			c.files = append(c.files, file)

@@ -60,7 +60,7 @@ func newMarkSheet(g *grading, e exam, files []homework, class gradebook.Class, c
 		s.class = gradebook.Class{}
 	}
 	if g.class != "" {
-		s.book.SetStudents(class.Students)
+		s.book.SetStudents(class)
 	}
 	if g.ignoresReplaced {
 		s.noteOnce("the files that serve has replaced do not count, and can have more points; with --due, the best one before the deadline counts")
@@ -99,7 +99,7 @@ func (s *markSheet) add(f homework, m grade.Mark) error {
 	switch {
 	case s.json:
 		s.clearBar()
-		return s.writeJSON(m.Result, timing{Time: at}, f.doubt.Reason)
+		return s.writeJSON(m.Result, timing{Time: at}, f)
 	case s.csv && again:
 		return s.printLine(f, fmt.Sprintf("%s; %s has another attempt, and the best one counts", describeMark(m), f.student))
 	case !s.csv, m.Error != "", m.TaskChanged && !m.Reached:
@@ -179,7 +179,7 @@ func (s *markSheet) addLate(f homework, m grade.Mark, at time.Time) error {
 	late := timing{Time: at, Late: true, LatePoints: m.Points}
 	m.Reached, m.Points = false, 0
 	s.clearBar()
-	return s.writeJSON(m.Result, late, f.doubt.Reason)
+	return s.writeJSON(m.Result, late, f)
 }
 
 // noteOtherLesson notes once that files are graded for a lesson with another name than that in their header.
@@ -224,7 +224,7 @@ func (s *markSheet) skip(f homework) error {
 	}
 	result := s.exam.failed(f.path, errors.New(f.skipped)).Result
 	result.File = f.name()
-	return s.writeJSON(result, timing{}, f.doubt.Reason)
+	return s.writeJSON(result, timing{}, f)
 }
 
 // addDoubt writes the doubt about a file into the rows that it concerns, and returns that text.
@@ -344,14 +344,15 @@ type timing struct {
 }
 
 // writeJSON prints a result. If the path of its file is not UTF-8, it adds the exact bytes.
-func (s *markSheet) writeJSON(r grade.Result, when timing, doubt string) error {
+func (s *markSheet) writeJSON(r grade.Result, when timing, f homework) error {
 	type line struct {
 		grade.Result
 		FileBytes []byte `json:"fileBytes,omitempty"`
 		timing
-		Doubt string `json:"doubt,omitempty"`
+		Doubt string            `json:"doubt,omitempty"`
+		IDs   map[string]string `json:"ids,omitempty"`
 	}
-	object := line{Result: r, timing: when, Doubt: say.UTF8(doubt)}
+	object := line{Result: r, timing: when, Doubt: say.UTF8(f.doubt.Reason), IDs: s.book.IDs(f.student)}
 	if !utf8.ValidString(r.File) {
 		object.File, object.FileBytes = say.UTF8(r.File), []byte(r.File)
 	}

@@ -84,8 +84,8 @@ func readKeys(path string) ([]gradebook.Key, error) {
 // The content of a list decides its format, because platforms also call text ".xls".
 const zipMagic, oldExcelMagic = "PK\x03\x04", "\xd0\xcf\x11\xe0"
 
-// magicOf returns the first bytes of a regular file, and else "". A pipe can be read only once.
-func magicOf(path string) string {
+// beginningOf returns the first bytes of a regular file, and else "". A pipe can be read only once.
+func beginningOf(path string, bytes int) string {
 	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
 		return ""
 	}
@@ -94,13 +94,13 @@ func magicOf(path string) string {
 		return ""
 	}
 	defer file.Close()
-	magic := make([]byte, len(zipMagic))
+	magic := make([]byte, bytes)
 	n, _ := file.Read(magic)
 	return string(magic[:n])
 }
 
 func readList(path string, columns gradebook.Columns, e office.Encoding) (gradebook.List, error) {
-	switch magicOf(path) {
+	switch beginningOf(path, len(zipMagic)) {
 	case oldExcelMagic:
 		return gradebook.List{}, say.Errorf(`%s: the file has the format of Excel 97, or a password; save the list as XLSX or "CSV UTF-8"`, path)
 	case zipMagic:

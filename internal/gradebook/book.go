@@ -2,16 +2,15 @@
 package gradebook
 
 import (
-	"encoding/csv"
 	"fmt"
 	"io"
 	"maps"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
 )
 
@@ -27,6 +26,9 @@ type Book struct {
 	late map[string]map[string]Late
 	// doubts has what the teacher should check in each row. It is nil for a table without this column.
 	doubts map[string][]string
+	// ids has the cells of each student's IDs in the class list, and idHeadings the headings of these cells.
+	ids        map[string][]idCell
+	idHeadings []string
 }
 
 // Late is an attempt after the deadline, with the points that it would have got.
@@ -87,8 +89,18 @@ func (b *Book) AddLate(student, work string, now Late) {
 	}
 }
 
-// SetStudents gives the table exactly these rows, in this order, and the column of doubts.
-func (b *Book) SetStudents(students []string) { b.order, b.doubts = students, map[string][]string{} }
+// SetStudents gives the table exactly the rows of a class from MatchClass, and the columns of doubts and of IDs.
+func (b *Book) SetStudents(c Class) {
+	b.order, b.doubts, b.ids = c.Students, map[string][]string{}, map[string][]idCell{}
+	for i, p := range c.people {
+		b.ids[c.Students[i]] = p.idCells
+		for _, cell := range p.idCells {
+			if !slices.Contains(b.idHeadings, cell.heading) {
+				b.idHeadings = append(b.idHeadings, cell.heading)
+			}
+		}
+	}
+}
 
 // AddDoubt adds a text to the last column of a student's row.
 func (b *Book) AddDoubt(student, text string) {
@@ -130,7 +142,7 @@ func (b *Book) Total(student string) (total int) {
 
 // WriteCSV writes the table. A task without an attempt has an empty cell.
 func (b *Book) WriteCSV(w io.Writer) error {
-	headings := slices.Concat([]string{"student"}, say.Each(b.columns, asText), []string{"total"})
+	headings := slices.Concat([]string{"student"}, say.Each(b.columns, grade.AsText), []string{"total"})
 	if b.seen != nil {
 		headings = append(headings, "saw the solution")
 	}
@@ -140,11 +152,8 @@ func (b *Book) WriteCSV(w io.Writer) error {
 	if b.doubts != nil {
 		headings = append(headings, "doubts")
 	}
-	records := append([][]string{headings}, say.Each(b.Students(), b.record)...)
-	if _, err := io.WriteString(w, "\ufeff"); err != nil { // without this mark, Excel does not read the file as UTF-8
-		return err
-	}
-	return csv.NewWriter(w).WriteAll(records)
+	headings = append(headings, say.Each(b.idHeadings, grade.AsText)...)
+	return grade.WriteTable(w, append([][]string{headings}, say.Each(b.Students(), b.record)...))
 }
 
 // record returns a student's row of the table.
@@ -153,17 +162,21 @@ func (b *Book) record(student string) []string {
 	for first, points := range b.rows[student] {
 		copy(cells[first:], say.Each(points, strconv.Itoa))
 	}
-	record := slices.Concat([]string{asText(student)}, cells, []string{strconv.Itoa(b.Total(student))})
+	record := slices.Concat([]string{grade.AsText(student)}, cells, []string{strconv.Itoa(b.Total(student))})
 	if b.seen != nil {
 		seen := b.seen[student]
 		tasks := say.Each(slices.Sorted(maps.Keys(seen)), func(column int) string { return seen[column] })
-		record = append(record, asText(strings.Join(tasks, ", ")))
+		record = append(record, grade.AsText(strings.Join(tasks, ", ")))
 	}
 	if b.late != nil {
-		record = append(record, asText(describeLate(b.late[student])))
+		record = append(record, grade.AsText(describeLate(b.late[student])))
 	}
 	if b.doubts != nil {
-		record = append(record, asText(b.Doubts(student)))
+		record = append(record, grade.AsText(b.Doubts(student)))
+	}
+	ids := b.IDs(student)
+	for _, heading := range b.idHeadings {
+		record = append(record, asID(ids[heading]))
 	}
 	return record
 }
@@ -179,22 +192,6 @@ func describeLate(attempts map[string]Late) string {
 		parts = append(parts, fmt.Sprintf("%s (%d of %d points%s)", work, late.Points, late.Of, when))
 	}
 	return strings.Join(parts, ", ")
-}
-
-var (
-	// noText matches a cell that a spreadsheet could read as a formula, a number or a truth value.
-	noText = regexp.MustCompile(`^(\PL|(?i:true|false)$)`)
-	// laterFormula matches a formula for the spreadsheets that begin a cell at a semicolon.
-	laterFormula = regexp.MustCompile(`;([ "]*[-+=@])`)
-)
-
-// asText adds the apostrophes that keep a cell text.
-func asText(cell string) string {
-	cell = laterFormula.ReplaceAllString(say.Printable(cell), ";'$1")
-	if noText.MatchString(cell) {
-		return "'" + cell
-	}
-	return cell
 }
 
 func sum(points []int) (total int) {

@@ -16,6 +16,8 @@ type Class struct {
 	Doubts map[int]Doubt
 	// Notes says what was joined, ignored or guessed.
 	Notes []string
+	// people has the person of each row, nil without a class list.
+	people []Person
 }
 
 // Doubt is a reason to check a file.

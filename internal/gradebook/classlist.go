@@ -39,7 +39,7 @@ func MatchClass(files []File, people []Person, keys []Key) Class {
 		l.choose(e)
 	}
 	objections := l.objectionsTo(all)
-	class := Class{Students: l.labels, Authors: make([]string, len(files)), Doubts: map[int]Doubt{}}
+	class := Class{Students: l.labels, Authors: make([]string, len(files)), Doubts: map[int]Doubt{}, people: people}
 	for i, e := range all {
 		switch o := objections[e]; {
 		case len(e.students) != 1:

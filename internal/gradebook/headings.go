@@ -104,6 +104,11 @@ func (c columns) peopleBelow(headings record, rows []record) (people []Person) {
 		}
 		p := r.withForms(Person{Name: c.nameIn(r), IDs: c.idsIn(r), Line: r.line, Late: lateIn(headings, r), block: r.block})
 		p.preferred = c.preferredIn(headings, r)
+		for _, i := range c.ids {
+			if heading := headings.cell(i); !isPreferredName(heading) && headingOf(heading) != "alias" {
+				p.addID(r, heading, r.cell(i))
+			}
+		}
 		if p.Name == "" && len(p.IDs) > 0 {
 			p.Name = p.IDs[0]
 		}

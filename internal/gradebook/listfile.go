@@ -26,7 +26,9 @@ type Person struct {
 	otherForms []string
 	// preferred has those IDs that are only what the student likes to be called.
 	preferred []string
-	block     block
+	// idCells has the IDs for the table of the marks.
+	idCells []idCell
+	block   block
 }
 
 // record is a row of a class list, with the blanks around its cells removed.
@@ -248,14 +250,19 @@ var (
 func peopleWithoutHeadings(records []record) (people []Person, err error) {
 	for _, r := range records {
 		names, ids := splitCells(r.cells)
+		p := r.withForms(Person{Name: joinParts(names), IDs: ids, Line: r.line})
+		for _, id := range ids {
+			p.addID(r, "", id)
+		}
 		switch {
 		case noStudent.MatchString(joinParts(names)):
 		case len(names) > 2:
 			return nil, say.Errorf(`%d: it is unclear which cells are the name in %s; name the columns, as in --columns first=1,last=2,id=3`, r.line, r.quote())
 		case len(names) > 0:
-			people = append(people, r.withForms(Person{Name: joinParts(names), IDs: ids, Line: r.line}))
+			people = append(people, p)
 		case len(ids) > 0:
-			people = append(people, r.withForms(Person{Name: ids[0], IDs: ids, Line: r.line}))
+			p.Name = ids[0]
+			people = append(people, p)
 		}
 	}
 	if len(people) > 1 && hasUnknownHeadings(people) {
