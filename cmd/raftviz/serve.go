@@ -108,6 +108,9 @@ func (s *serve) run(ctx context.Context, args []string) error {
 		return say.Errorf("serve: there is no home directory in which to save the class; set HOME or XDG_STATE_HOME")
 	}
 	disk.SetSegmentBytes(guestSegmentBytes)
+	if !strings.HasPrefix(s.PageURL, "file:") { // students have no files of this machine
+		s.Page = s.PageURL
+	}
 	server, err := sshserver.New(s.Options)
 	if err != nil {
 		return err

@@ -16,28 +16,42 @@ type knownSlide struct {
 	rounds int
 }
 
-// announceQuestion acts on the visible screen m if the screen of the class has a new slide. A question closes each box,
-// which would cover it.
-func (g *guest) announceQuestion(class, m *screen.Model) {
-	w := class.Mode().Lesson()
-	if w == nil || m.Busy() {
+// announceQuestion acts on the visible screen if the screen of the class has a new slide. A question brings the guest back
+// from their own screens, and closes each box, which would cover it.
+func (g *guest) announceQuestion(class *screen.Model, s *screen.Screens) {
+	w, m := class.Mode().Lesson(), s.Top()
+	if w == nil || m.Busy() || g.isReturning || g.reopens > 0 || g.afterLesson != nil {
 		return
 	}
 	before, now := g.known, knownSlide{w.Lesson, w.Position, g.following[class].seen.ballot.rounds}
 	if now == before || m != class && m.AtHome() && !w.TakesAnswer() {
 		return
 	}
-	g.known = now
-	if hasJustCome := before.lesson == nil; w.TakesAnswer() && !hasJustCome { // else the box has the news about their place
-		class.CloseBoxes()
-		m.CloseBoxes()
-	}
-	switch isNewRound := before.lesson != nil && now.rounds != before.rounds; {
-	case m != class && w.TakesAnswer():
+	hasJustCome, isCalled := before.lesson == nil, w.TakesAnswer()
+	if isCalled && m != class && !s.SetAside() {
 		m.ShowNote(m.F("the class has a new question; %s returns to it", m.KeyOf(keyaction.Quit)))
-	case m != class && w.OpenTask() != nil:
+		return // the next update tries again
+	}
+	g.known = now
+	if isCalled && !hasJustCome { // else the box has the news about their place
+		class.CloseBoxes()
+	}
+	switch {
+	case isCalled && m != class && s.HasAside():
+		class.ShowNote(m.F("the class has a question; after the answer, %s returns to your cluster", m.KeyOf(keyaction.Try)))
+	case m != class && w.OpenTask() != nil && !hasJustCome:
 		m.ShowNote(m.F("the class has a new task; %s returns to it", m.KeyOf(keyaction.Quit)))
-	case isNewRound && w.TakesAnswer():
-		m.ShowNote(m.T("the class votes again; your answer stands until you change it"))
+	case isCalled && !hasJustCome && now.rounds != before.rounds:
+		class.ShowNote(m.T("the class votes again; answer again, or your first answer stands"))
+	}
+}
+
+// askName asks a new guest without a key for their name, as soon as their screen is free.
+func (g *guest) askName(m *screen.Model) {
+	if g.lacksName && len(g.news) == 0 {
+		g.lacksName = !m.AskName(func(name string) error {
+			defer g.saveVote()
+			return g.student.SetName(name)
+		})
 	}
 }

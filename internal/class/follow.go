@@ -41,6 +41,8 @@ type follows struct {
 	// walk is the lesson of the followed screen, nil for none. answered is called after the user has changed an answer.
 	walk     *lessonstate.Walk
 	answered func(m *screen.Model, w *lessonstate.Walk)
+	// screens returns the user's screens. It is nil for the presenter, who sets none aside.
+	screens func() *screen.Screens
 	// original is the lesson of walk as the followed screen has it.
 	original *walkthrough.Lesson
 }
@@ -66,6 +68,9 @@ func (f *follows) Traits() screen.Traits {
 }
 
 func (fs *follows) Show(m *screen.Model, f *frame.Frame) {
+	if isOtherStep := m.At() < fs.seen.pageSince || m.At() > fs.seen.At; f.Lesson != nil && fs.away && isOtherStep {
+		f.Lesson.HidesText = true
+	}
 	if fs.isInStep(m) {
 		f.Playing = f.Playing || fs.seen.plays
 		if !m.NoMotion() {
@@ -134,14 +139,14 @@ func (f *follows) await(m *screen.Model, atLeast time.Duration) {
 	})
 }
 
-// take shows a stage. If the user looks around, it shows only the lesson, and the cluster stays at its step. A new
-// question brings a student back, because it is about the picture.
+// take shows a stage. If the user looks around, the cluster stays at its step. A new text of the lesson brings them
+// back, because it is about the picture.
 func (f *follows) take(m *screen.Model, next *stage) {
 	isElsewhere := next.lesson != f.seen.lesson || next.Position != f.seen.Position
 	if isElsewhere && !m.Status().Error {
 		m.ClearNote() // it can be the user's answer to the step's question
 	}
-	if f.away && f.student == 0 && isElsewhere && next.asks() {
+	if f.away && (isElsewhere || next.pending != f.seen.pending) {
 		f.away = false
 		m.Pause()
 	}
@@ -193,9 +198,9 @@ func (f *follows) Update(m *screen.Model, msg tea.Msg) {
 	case tea.KeyMsg, tea.MouseMsg:
 		f.away = m.HasLeft(f.seen.Scene)
 	}
-	if m.At() > f.seen.At && m.AwaitsVote() && !m.Busy() { // the presenter can have run the later steps already
+	if m.At() > f.seen.At && f.student == 0 && f.seen.lesson != nil && !m.Busy() { // later steps can have answers
 		f.comeBack(m)
-		m.ShowError(whyNoTry(m))
+		m.ShowError(cmp.Or(whyNoTry(m), m.T("this is the newest step; the presenter runs the next one")))
 	}
 	m.MirrorLookups(f.seen.Scene)
 }
@@ -219,9 +224,25 @@ func (f *follows) whyOwnerSteps(m *screen.Model) string {
 	return m.T("this is the newest step; the presenter runs the next one")
 }
 
-// tryIt starts a cluster of the user's own. It begins where the lesson is, or else with the commands that the followed
-// cluster has run.
+// tryIt starts a cluster of the user's own. If a question has taken them from one, they can return to it instead.
 func (f *follows) tryIt(m *screen.Model) {
+	if f.screens == nil || !f.screens().HasAside() {
+		f.copyCluster(m)
+		return
+	}
+	items := []screen.Item{
+		{Key: "r", Does: m.T("return to your own cluster"), Act: func(*screen.Model) { f.screens().TakeBack() }},
+		{Key: "n", Does: m.T("start a new one from here; the other one stays"), Act: f.copyCluster},
+	}
+	menu := screen.Menu{Title: m.T("your own cluster"), Items: func(*screen.Model) []screen.Item { return items }}
+	if f.walk != nil && f.walk.OpenTask() != nil {
+		menu.At = 1
+	}
+	m.OpenMenu(menu)
+}
+
+// copyCluster opens a copy that begins where the lesson is, or else with the commands that the followed cluster has run.
+func (f *follows) copyCluster(m *screen.Model) {
 	seen := f.seen
 	if seen.lesson == nil {
 		m.Open(screen.Options{Commands: append([]string{command.Setup(seen.reader.Settings()).Full()}, seen.commands...)})

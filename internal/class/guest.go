@@ -44,6 +44,10 @@ type guest struct {
 	loss
 	// following has the screen of the class.
 	following followers
+	// screens is nil before the first update.
+	screens *screen.Screens
+	// lacksName is set until the guest is asked for their name.
+	lacksName bool
 	// number counts the guests of a hall. The presenter and the guest see it instead of a name.
 	number int
 	// back says how the user comes back. back.Older is false after the first key press.
@@ -123,9 +127,13 @@ func (g *guest) Display() display.Display { return g.firstDisplay }
 
 // Rights gives a guest few and still pictures, because one server draws the screens of all guests.
 func (g *guest) Rights() screen.Rights {
-	return screen.Rights{
+	r := screen.Rights{
 		InClass: true, GetsNoSolutions: g.hall.withholds.Load(), OpenVote: g.hall.openVote(), ShortestPicture: 4 * player.Frame, Screens: 6,
 	}
+	if g.hall.Presented() {
+		r.Class = g.hall
+	}
+	return r
 }
 
 func (g *guest) NewSession(screen.Options) *session.Session {
@@ -157,6 +165,7 @@ func (g *guest) Accept(*screen.Model, tea.KeyMsg) bool {
 }
 
 func (g *guest) Updated(s *screen.Screens, msg tea.Msg) tea.Cmd {
+	g.screens = s
 	if reply, ok := msg.(copyRequest); ok {
 		reply <- g.copyScreens(s.All())
 	} else {
@@ -174,19 +183,20 @@ func (g *guest) Updated(s *screen.Screens, msg tea.Msg) tea.Cmd {
 	defer g.showLoss(s.Top())
 	defer g.showReceipt(s.Top())
 	g.welcomeBack(s.Top())
+	g.askName(s.Top())
 	class := s.All()[0]
 	if g.following[class] == nil {
 		return nil
 	}
 	g.watch(class)
 	g.showScore(class)
-	g.announceQuestion(class, s.Top())
+	g.announceQuestion(class, s)
 	return class.TakeCmds() // it also follows while another screen covers it
 }
 
 // followPresenter returns the options for the screen of the class. The guest's answers there are votes.
 func (g *guest) followPresenter() screen.Options {
-	f := &follows{all: g.following, stage: &g.hall.stage, answered: g.vote}
+	f := &follows{all: g.following, stage: &g.hall.stage, answered: g.vote, screens: func() *screen.Screens { return g.screens }}
 	return f.options()
 }
 
@@ -244,12 +254,20 @@ func (g *guest) note(m *screen.Model) string {
 
 func (g *guest) Reconnect(m *screen.Model) (note, command string) { return g.note(m), g.back.Command }
 
-// Quit asks only if a solution is not handed in, because the guest's screens stay.
+// Quit asks if the guest would miss a presenter, or if a solution is not handed in. Their screens stay.
 func (g *guest) Quit(m *screen.Model) {
-	if !g.hall.folder.Accepts() || g.student.Waiting() == 0 {
+	switch {
+	case g.hall.folder.Accepts() && g.student.Waiting() > 0:
+		askToHandIn(m)
+	case g.hall.Presented():
+		leave := screen.Item{Key: "y", Does: m.T("disconnect; your place stays"), Act: (*screen.Model).End}
+		m.AskBeforeLoss(m.T("leave the class?"), func(*screen.Model) []screen.Item { return []screen.Item{leave} })
+	default:
 		m.End()
-		return
 	}
+}
+
+func askToHandIn(m *screen.Model) {
 	m.OpenMenu(screen.Menu{Title: m.T("a solution is not handed in"), Items: func(m *screen.Model) []screen.Item {
 		return []screen.Item{
 			{Key: "s", Does: m.T("hand it in under your name"), Line: "hand-in ", Complete: true},

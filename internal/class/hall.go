@@ -57,6 +57,8 @@ type Hall struct {
 	keys  map[string]GuestKey
 	// saving delays the file of the class.
 	saving saveDelay
+	// answers is used only while the class is saved or resumed.
+	answers answersFile
 	// guessed is storedClass.Guessed.
 	guessed outlines
 	// presented is what a later server needs to go on presenting.

@@ -115,7 +115,8 @@ func TestAWithheldSolutionIsInNoHistory(t *testing.T) {
 func TestStepsThatBuildOnAWithheldSolutionWaitForTheStudent(t *testing.T) {
 	c := openTaskClass(t, "minutes =", "withhold = true\nminutes =", "## Task B", "## Onwards\n\n```raft\nput x 1\n```\n\n## Task B")
 	c.student.Press("a")
-	c.tells("solve the task first", "skip")
+	c.student.openStep(2)
+	c.student.Shows("solve the task first")
 	c.tells("Onwards", "campaign 3", "settle", "skip")
 }
 

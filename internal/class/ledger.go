@@ -21,22 +21,25 @@ type ledger struct {
 type poll struct {
 	// choices has the votes by the number of their place. None is zero.
 	choices map[int]lessonstate.Choice
+	// inRound has the places that have voted since the last round began.
+	inRound map[int]bool
 	outcome
 }
+
+// counts reports whether the question is a part of the scores. One without any vote counts for nobody.
+func (p poll) counts() bool { return p.right != 0 && len(p.choices) > 0 }
 
 // outcome is what the presenter has decided about a poll. It is zero while the poll takes votes.
 type outcome struct {
 	isFrozen bool
-	// counts is set if the question was asked before its answer was shown. Only then is it a part of the scores.
-	counts bool
-	// right is zero until the presenter's lesson has run the question.
+	// right is zero until the presenter has shown the answer. In homework, it is known from the start.
 	right lessonstate.Choice
 }
 
 // pollOf returns the poll of a question, which can be a new one. The caller holds l.mu.
 func (l *ledger) pollOf(q asked) *poll {
 	if l.polls[q] == nil {
-		l.polls[q] = &poll{choices: map[int]lessonstate.Choice{}}
+		l.polls[q] = &poll{choices: map[int]lessonstate.Choice{}, inRound: map[int]bool{}}
 	}
 	return l.polls[q]
 }
@@ -50,10 +53,45 @@ func (l *ledger) cast(q asked, place int, c lessonstate.Choice) (isTaken bool) {
 		return false
 	}
 	delete(p.choices, place)
+	delete(p.inRound, place)
 	if c != 0 {
-		p.choices[place] = c
+		p.choices[place], p.inRound[place] = c, true
 	}
 	return true
+}
+
+// beginRound asks a question again. The votes stand.
+func (l *ledger) beginRound(q asked) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	clear(l.pollOf(q).inRound)
+}
+
+// countRound returns how many of the votes on a question are of its last round.
+func (l *ledger) countRound(q asked) int {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return len(l.pollOf(q).inRound)
+}
+
+// setRight gives a question of the homework its right answer.
+func (l *ledger) setRight(q asked, right lessonstate.Choice) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.pollOf(q).right = right
+}
+
+// copyVoted returns a copy of each poll that has votes.
+func (l *ledger) copyVoted() map[asked]poll {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	polls := map[asked]poll{}
+	for q, p := range l.polls {
+		if len(p.choices) > 0 {
+			polls[q] = poll{choices: maps.Clone(p.choices), outcome: p.outcome}
+		}
+	}
+	return polls
 }
 
 // restoreVote and restoreOutcome take over what the files of a class have.
@@ -69,15 +107,13 @@ func (l *ledger) restoreOutcome(q asked, o outcome) {
 	l.pollOf(q).outcome = o
 }
 
-// freeze ends a vote whose answer is shown. wasOpen is set if the class has just had the question. An answer that no student
-// has voted on or can see freezes nothing, so a teacher can look through the lesson before the class.
-func (l *ledger) freeze(q asked, wasOpen, hasAudience bool) {
+// freeze ends a vote whose answer is shown. An answer that no student has voted on or can see freezes nothing, so a teacher
+// can look through the lesson before the class.
+func (l *ledger) freeze(q asked, hasAudience bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	p := l.pollOf(q)
-	if hasVotes := len(p.choices) > 0; !p.isFrozen && (hasVotes || hasAudience) {
-		p.isFrozen, p.counts = true, hasVotes || wasOpen
-	}
+	p.isFrozen = p.isFrozen || len(p.choices) > 0 || hasAudience
 }
 
 // freezeVoted freezes each question that has votes, if wanted is true for it.
@@ -86,7 +122,7 @@ func (l *ledger) freezeVoted(wanted func(asked) bool) {
 	defer l.mu.Unlock()
 	for q, p := range l.polls {
 		if len(p.choices) > 0 && wanted(q) {
-			p.isFrozen, p.counts = true, true
+			p.isFrozen = true
 		}
 	}
 }
@@ -111,6 +147,7 @@ func (l *ledger) merge(from, to int) {
 			p.choices[to] = p.choices[from]
 		}
 		delete(p.choices, from)
+		delete(p.inRound, from)
 	}
 }
 
@@ -166,7 +203,7 @@ func (l *ledger) sheetOf(place int, lesson string) lessonstate.Sheet {
 		if p.choices[place] != 0 {
 			s.Answers[q.Step] = p.choices[place]
 		}
-		if p.counts && p.right != 0 {
+		if p.counts() {
 			s.Right[q.Step] = p.right
 		}
 	}
@@ -189,8 +226,8 @@ func (l *ledger) listOutcomes() map[asked]outcome {
 // listScoredLessons returns the sorted keys of the lessons that have a question which counts.
 func (l *ledger) listScoredLessons() []string {
 	lessons := map[string]bool{}
-	for q, o := range l.listOutcomes() {
-		if o.counts {
+	for q, p := range l.copyVoted() {
+		if p.counts() {
 			lessons[q.Lesson] = true
 		}
 	}

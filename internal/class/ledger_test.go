@@ -43,9 +43,11 @@ type polling struct {
 	*meeting
 	shown slide
 	// seen has the slide on the screen of each place, and keys its marks.
-	seen          map[string]slide
-	keys          map[string]*marks
-	frozen, asked [pollQuestions]bool
+	seen map[string]slide
+	keys map[string]*marks
+	// numbers has the number of each place.
+	numbers map[string]string
+	frozen  [pollQuestions]bool
 }
 
 func (c *polling) hasVotes(step int) bool {
@@ -72,7 +74,7 @@ func (c *polling) teach(random *rand.Rand) {
 		c.teacher.Press("A", "v")
 		c.teacher.closeBoxes()
 	default:
-		c.shown.isAnswered, c.frozen[step], c.asked[step] = true, true, true
+		c.shown.isAnswered, c.frozen[step] = true, true
 		for !c.teacher.M.Mode().Lesson().Ran {
 			c.teacher.Press(" ")
 		}
@@ -86,7 +88,7 @@ func (c *polling) arrive(p *pupil) {
 		c.seen[p.place] = c.shown
 	}
 	if c.connect(p); c.keys[p.place] == nil {
-		c.keys[p.place] = &marks{}
+		c.keys[p.place], c.numbers[p.place] = &marks{}, strconv.Itoa(p.seat.guest.number)
 	}
 }
 
@@ -98,6 +100,9 @@ func (c *polling) vote(random *rand.Rand) {
 	if !isLate {
 		c.seen[p.place] = c.shown
 		p.follow()
+	}
+	if isOpen := !c.shown.isAnswered && !c.frozen[c.shown.step]; !isOpen || isLate {
+		p.leaveOwnScreens() // only a new question brings them back
 	}
 	box, option, at := []string{"", "", "?", "E", "H", ":", "enter", ">"}[random.IntN(8)], random.IntN(3), c.seen[p.place]
 	c.t.Logf("%s sees %v, and presses %q and %d", p.place, at, box, option+1)
@@ -111,6 +116,68 @@ func (c *polling) vote(random *rand.Rand) {
 			*m = [3]bool{}
 		}
 		m[option] = !m[option]
+	}
+}
+
+// wander lets a pupil look back, work on a copy, or read ahead there. They stay where they are.
+func (c *polling) wander(random *rand.Rand) {
+	p := c.pupils[random.IntN(len(c.pupils))]
+	c.arrive(p)
+	c.seen[p.place] = c.shown
+	p.follow()
+	p.leaveOwnScreens()
+	if p.Press("left", "left", "a"); p.M.Frame().Dialog != nil {
+		p.Press("r")
+	}
+	if followedBy(p.M) != nil {
+		return // the class is voting
+	}
+	step := random.IntN(pollQuestions + 1)
+	c.t.Logf("%s reads step %d of a copy", p.place, step+1)
+	if p.M.Away() {
+		p.Press("L")
+	}
+	p.openStep(step)
+	for range 4 {
+		p.Press("1", " ")
+		if w := p.M.Mode().Lesson(); w.Question() != nil && w.Ran && !c.frozen[w.Step] {
+			c.t.Fatalf("the copy has an answer that the class lacks:\n%s", p.M.View())
+		}
+	}
+	if random.IntN(2) == 0 {
+		p.Enter("put mine 1")
+	}
+}
+
+// checkFile compares the file of the answers with the keys.
+func (c *polling) checkFile() {
+	rows := c.readAnswers()
+	for place, m := range c.keys {
+		want, score, outOf := []string{}, 0, 0
+		for step := range pollQuestions {
+			if !c.hasVotes(step) {
+				continue
+			}
+			var options []string
+			for option, isMarked := range m[step] {
+				if isMarked {
+					options = append(options, strconv.Itoa(option+1))
+				}
+			}
+			want = append(want, strings.Join(options, "+"))
+			if c.frozen[step] {
+				outOf++
+			}
+			if c.frozen[step] && m.isRight(step) {
+				score++
+			}
+		}
+		if got := rows[c.numbers[place]]; len(want) > 0 && got != fmt.Sprintf(",%s,%s,%d,%d", c.numbers[place], strings.Join(want, ","), score, outOf) {
+			c.t.Fatalf("%s has the row %q, want %q with %d of %d", place, got, want, score, outOf)
+		}
+	}
+	if len(rows) > 0 && len(rows) != len(c.keys)+1 {
+		c.t.Fatalf("the file has the rows %q, want %d places", rows, len(c.keys))
 	}
 }
 
@@ -147,7 +214,7 @@ func (c *polling) haveAccident(random *rand.Rand) {
 func (c *polling) describeScore(place string) string {
 	right, asked, skipped := 0, 0, 0
 	for step := range pollQuestions {
-		if !c.asked[step] && !c.hasVotes(step) {
+		if !c.hasVotes(step) {
 			continue
 		}
 		asked++
@@ -156,6 +223,9 @@ func (c *polling) describeScore(place string) string {
 		} else if c.keys[place][step] == [3]bool{} {
 			skipped++
 		}
+	}
+	if asked == 0 {
+		return ""
 	}
 	score := fmt.Sprintf("%d of %d questions answered right", right, asked)
 	if asked == 1 {
@@ -188,13 +258,14 @@ func (c *polling) checkTallies() {
 func TestEachScoreIsThatOfAPlainLedgerOfTheKeys(t *testing.T) {
 	for seed := range uint64(labtest.Size(3, 100)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			c := &polling{meeting: &meeting{savedClass: beginSavedClass(t, pollLesson(t))}, seen: map[string]slide{}, keys: map[string]*marks{}}
+			c := &polling{meeting: &meeting{savedClass: beginSavedClass(t, pollLesson(t))}, seen: map[string]slide{}, keys: map[string]*marks{}, numbers: map[string]string{}}
 			for _, name := range []string{"Anna", "Ben", "Cem"} {
 				c.pupils = append(c.pupils, &pupil{name: name, place: name})
 			}
 			random := rand.New(rand.NewPCG(seed, 3))
 			for range 40 {
-				[]func(*rand.Rand){c.teach, c.haveAccident, c.vote, c.vote, c.vote}[random.IntN(5)](random)
+				[]func(*rand.Rand){c.teach, c.haveAccident, c.wander, c.vote, c.vote, c.vote}[random.IntN(6)](random)
+				c.checkFile()
 			}
 			c.teacher.openStep(pollQuestions)
 			c.teacher.Press(" ")
@@ -204,11 +275,14 @@ func TestEachScoreIsThatOfAPlainLedgerOfTheKeys(t *testing.T) {
 			}
 			for _, p := range c.pupils {
 				p.follow()
+				p.leaveOwnScreens()
 				want := c.describeScore(p.place)
 				if got := p.M.Frame().Lesson.Result; got != want {
 					t.Errorf("%s has the score %q, want %q", p.place, got, want)
 				}
-				c.checkRoster(fmt.Sprintf("student %d\n    poll: %s", p.seat.guest.number, want))
+				if want != "" {
+					c.checkRoster(fmt.Sprintf("student %d\n    poll: %s", p.seat.guest.number, want))
+				}
 			}
 		})
 	}

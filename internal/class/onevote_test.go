@@ -17,7 +17,10 @@ func (c *savedClass) answer(step int, students ...seated) {
 	if w := c.teacher.M.Mode().Lesson(); w.Step != step {
 		c.teacher.openStep(step)
 	}
-	c.teacher.Press(" ")
+	if c.teacher.Press(" "); !c.teacher.M.Mode().Lesson().Ran {
+		c.teacher.Shows("nobody has voted yet")
+		c.teacher.Press(" ")
+	}
 	for _, s := range students {
 		s.follow()
 	}
@@ -61,22 +64,19 @@ func TestANewQuestionClosesEachBox(t *testing.T) {
 			t.Errorf("the box is still open:\n%s", s.M.View())
 		}
 	}
-	ben.Shows("the class has a new question")
-	ben.Press("L", "3", "enter", "1")
-	ben.Shows("q returns to the class")
-	ben.Lacks("you chose")
+	ben.Press("1")
+	ben.Shows("you chose answer 1")
 }
 
 func TestADigitSelectsInTheMenusOfAStudentsOwnCopy(t *testing.T) {
-	c := beginQuiz(t, false)
-	anna := c.join("anna")
-	c.showStep(anna, 3)
-	anna.Press("a")
-	c.teacher.openStep(2)
-	anna.follow()
-	anna.openStep(2)
-	anna.openStep(0)
-	anna.Shows("1 of 6: Step 1")
+	presenter, student, _ := openVote(t)
+	student.Enter("walk five-minutes")
+	student.openStep(2)
+	student.Press("1")
+	student.Shows("no vote; q returns to the class")
+	student.openStep(0)
+	student.Shows("── 1 of ")
+	presenter.Shows("0 of 1 have answered")
 }
 
 func TestAQuestionOnAStudentsClusterTakesNoVotes(t *testing.T) {
@@ -84,7 +84,7 @@ func TestAQuestionOnAStudentsClusterTakesNoVotes(t *testing.T) {
 	anna, ben := c.join("anna"), c.join("ben")
 	c.showStep(anna, 3)
 	anna.Press("a")
-	anna.openStep(4)
+	anna.openStep(2) // the teacher has skipped it
 	c.teacher.Press("A", "enter", "A", "enter")
 	ben.follow()
 	ben.Press("1")
@@ -182,13 +182,15 @@ func TestAScoreIsOutOfTheQuestionsThatWereAsked(t *testing.T) {
 	anna.choose("right")
 	c.answer(0, anna, ben)
 	c.teacher.openStep(4) // the teacher leaves out the second question
+	ben.follow()
+	ben.choose("wrong")
 	c.answer(4, anna, ben)
 	c.teacher.openStep(3)
 	c.teacher.Press("backspace", "backspace") // it shows the answer of the second question, and then the question
 	c.showEnd(anna)
 	anna.Shows("1 of 2 questions answered right, 1 skipped", "C asks the missed question again")
 	c.teacher.Press("A", "n")
-	c.teacher.Shows("quiz: 1 of 2 questions answered right, 1 skipped", "quiz: 0 of 2 questions answered right, 2 skipped")
+	c.teacher.Shows("quiz: 1 of 2 questions answered right, 1 skipped", "quiz: 0 of 2 questions answered right, 1 skipped")
 	anna.Press("C")
 	anna.Shows("5 of 6")
 	anna.choose("right")
@@ -290,12 +292,19 @@ func TestNoKeyAndNoCommandShowsWhatAnOpenVoteHides(t *testing.T) {
 	}
 	anna.Press("y")
 	anna.Shows("the class is voting")
-	c.teacher.Press(" ", "backspace")
+	c.teacher.Press(" ", " ", "backspace")
 	anna.follow()
 	shown := strings.Join(findHidden(t, anna, func([]string) []string { return nil }), "; ")
-	for _, want := range []string{"enter shows", "a click shows", "why commit shows", "} shows later-step"} {
+	for _, want := range []string{"enter shows", "a click shows", "why commit shows"} {
 		if !strings.Contains(shown, want) {
 			t.Errorf("the judge does not find that %s after the vote, but: %s", want, shown)
 		}
 	}
+	if strings.Contains(shown, "later-step") {
+		t.Errorf("the steps after the presenter's can have later answers, but: %s", shown)
+	}
+	c.showStep(anna, 1)
+	anna.closeBoxes()
+	anna.Press("8")
+	anna.Shows("later-step") // so the judge could have found it
 }

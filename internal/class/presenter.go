@@ -43,7 +43,7 @@ func Presenter(h *Hall) screen.Role {
 
 func (p *presenter) Rights() screen.Rights {
 	r := p.Role.Rights()
-	r.InClass, r.Presents = true, true
+	r.InClass, r.Presents, r.LacksVotes = true, true, p.hall.lacksVotes
 	return r
 }
 
@@ -82,7 +82,7 @@ func (p *presenter) Show(m *screen.Model, f *frame.Frame) {
 		f.Lesson.VotesKey = m.KeyOf(keyaction.Class)
 		p.hall.addSolvers(f.Lesson, w)
 		if w.Current() == nil && p.following[m] == nil {
-			f.Lesson.Tallies = p.hall.listTallies(w)
+			f.Lesson.Tallies, f.Lesson.Result = p.hall.listTallies(w), "" // the presenter has no score
 		}
 	}
 }

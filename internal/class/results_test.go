@@ -83,8 +83,11 @@ func (s seated) leaveScreen() {
 }
 
 func (s seated) leaveOwnScreens() {
-	for range len(s.All()) - 1 {
-		s.leaveScreen()
+	for s.M != s.All()[0] {
+		before := s.M
+		if s.leaveScreen(); s.M == before {
+			return
+		}
 	}
 }
 

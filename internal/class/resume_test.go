@@ -254,7 +254,7 @@ func TestVotesAreResumedUnlessTheClassHasVotedAgain(t *testing.T) {
 	c.restart()
 	c.join("ben").Shows("▸ 1")
 	c.teacher.Send(func() {})
-	c.teacher.Shows("2 of 2 have answered")
+	c.teacher.Shows("0 of 2 have voted again")
 }
 
 func TestAVoteForAnOptionThatTheLessonHasLostDoesNotCount(t *testing.T) {

@@ -89,7 +89,7 @@ func (h *Hall) resume(stored storedClass) {
 		position{p.Lesson, lessonstate.Position(p.StoredPosition), p.Click},
 		ballot{shown: asked(b.Shown), repeated: asked(b.Repeated), earlier: b.Earlier},
 	})
-	h.outlines, h.guessed = stored.listOutlines(), stored.Guessed
+	h.outlines, h.guessed, h.answers = stored.listOutlines(), stored.Guessed, stored.Answers
 	h.followEdits()
 }
 
@@ -153,18 +153,21 @@ func (h *Hall) SaveChanges(ctx context.Context) {
 		return
 	}
 	w := &writer{hall: h, file: h.files.Class()}
-	for ctx.Err() == nil {
-		h.saving.wait(ctx, saveInterval)
-		h.saveClass(w)
+	if h.solveHomework(ctx); h.homework != nil && ctx.Err() != nil {
+		return // the file of the answers would lack its scores
 	}
-	h.saveClass(w) // the presenter can have gone on meanwhile
+	for isLast := false; !isLast; h.saving.wait(ctx, saveInterval) {
+		isLast = ctx.Err() != nil
+		h.saveClass(w)
+		h.keepAnswers(w)
+	}
 }
 
 func (h *Hall) saveClass(w *writer) {
 	h.mu.Lock()
 	now := h.presented.get()
 	stored := storedClass{
-		Code: h.code, Outlines: maps.Clone(h.outlines), Guessed: h.guessed, Frozen: h.storeOutcomes(),
+		Code: h.code, Outlines: maps.Clone(h.outlines), Guessed: h.guessed, Frozen: h.storeOutcomes(), Answers: h.answers,
 		Position: storedPosition{now.position.Lesson, lessonstate.StoredPosition(now.position.Position), now.position.Click},
 		Ballot:   storedBallot{storedStep(now.ballot.shown), storedStep(now.ballot.repeated), now.ballot.earlier},
 	}

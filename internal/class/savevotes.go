@@ -23,7 +23,7 @@ func (h *Hall) storeVotes(place int) (votes []storedVote) {
 func (h *Hall) storeOutcomes() []storedOutcome {
 	stored, outcomes := []storedOutcome{}, h.votes.listOutcomes()
 	for _, q := range slices.SortedFunc(maps.Keys(outcomes), compareAsked) {
-		stored = append(stored, storedOutcome{storedStep(q), outcomes[q].counts, h.outlines[q.Lesson].StoreChoice(q.Step, outcomes[q].right)})
+		stored = append(stored, storedOutcome{storedStep(q), h.outlines[q.Lesson].StoreChoice(q.Step, outcomes[q].right)})
 	}
 	return stored
 }
@@ -40,7 +40,7 @@ func (h *Hall) restoreLedger(found foundClass) {
 	}
 	for _, o := range found.stored.Frozen {
 		if q, right := h.findVote(found.stored.Outlines, storedVote{storedRound{storedStep: o.storedStep}, o.Right}); q != (asked{}) {
-			h.votes.restoreOutcome(q, outcome{isFrozen: true, counts: o.Counts, right: right})
+			h.votes.restoreOutcome(q, outcome{isFrozen: true, right: right})
 		}
 	}
 	if found.stored.Frozen == nil { // the class has gone on from each other question that has votes

@@ -90,6 +90,7 @@ func (h *Hall) NewSeat(key GuestKey, a screen.Appearance, t Terminal, r Return) 
 	}
 	s.screens = screen.NewScreens(m)
 	h.enter(s)
+	g.lacksName = !h.HasPlace(r.Place) && key.Fingerprint == "" && (h.Presented() || h.folder.Accepts())
 	s.resumePlace()
 	s.program = s.screens.Program(context.Background(), tea.WithInput(keys), tea.WithoutSignalHandler())
 	go func() {

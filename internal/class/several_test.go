@@ -43,7 +43,7 @@ func (c *savedClass) turn(keys string, students ...seated) {
 func TestALateVoteLeavesTheStudentWithTheClass(t *testing.T) {
 	c := beginSavedClass(t, parseQuiz(t))
 	late, curious := c.join("late"), c.join("curious")
-	c.turn(" ", late, curious)
+	c.turn("  ", late, curious) // nobody has voted
 	late.Press("2")
 	late.Shows("the vote is closed")
 	if followedBy(late.M).away || len(c.hall.listChoices(c.lesson, 0)) > 0 {

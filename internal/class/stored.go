@@ -27,7 +27,15 @@ type storedClass struct {
 	Rounds   []storedRound `json:"rounds,omitempty"`
 	Outlines outlines      `json:"outlines,omitempty"`
 	// Guessed is for the places that 0.13.0 has saved, if the teacher has edited a lesson before a later release first ran.
-	Guessed outlines `json:"guessed,omitempty"`
+	Guessed outlines    `json:"guessed,omitempty"`
+	Answers answersFile `json:"answers,omitzero"`
+}
+
+// answersFile is the file of the answers in the folder of the hand-ins. It is zero for none.
+type answersFile struct {
+	Name string `json:"name"`
+	// Sums has the checksums of its content before and after the last write. A file with another one is the teacher's.
+	Sums [2]string `json:"sums"`
 }
 
 type storedPosition struct {
@@ -55,7 +63,6 @@ type storedRound struct {
 
 type storedOutcome struct {
 	storedStep
-	Counts bool `json:"counts"`
 	// Right is a result of Outline.StoreChoice.
 	Right int `json:"right"`
 }

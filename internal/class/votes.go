@@ -2,6 +2,7 @@ package class
 
 import (
 	"maps"
+	"slices"
 
 	"raftviz/ui/frame"
 	"raftviz/ui/lessons"
@@ -84,7 +85,7 @@ func (h *Hall) addVotes(shown *frame.Lesson, w *lessonstate.Walk) {
 	if q := w.Question(); q != nil {
 		choices := h.listChoices(w.Lesson, w.Step)
 		shown.Votes, shown.Voters, shown.Tally = countOptions(q, choices), h.countVoters(choices), tally(w, w.Step, choices)
-		shown.IsVoteClosed = h.votes.isFrozen(askedIn(w))
+		shown.IsVoteClosed, shown.VotedAgain = h.votes.isFrozen(askedIn(w)), h.votes.countRound(askedIn(w))
 	}
 }
 
@@ -100,6 +101,24 @@ func (h *Hall) listTallies(w *lessonstate.Walk) (all []frame.Tally) {
 
 // openVote returns the question on which the class votes now. It stays open while the presenter shows a student's cluster.
 func (h *Hall) openVote() screen.Vote { return h.voting.get() }
+
+// lacksVotes reports whether students are connected, and none has voted on the open question.
+func (h *Hall) lacksVotes() bool {
+	vote := h.openVote()
+	return vote.Lesson != nil && h.Students() > 0 && len(h.listChoices(vote.Lesson, vote.Step)) == 0
+}
+
+// StepIn and HasAnswered make the hall a screen.Class.
+func (h *Hall) StepIn(l *walkthrough.Lesson) int {
+	if at := h.presented.get().position; at.Lesson == l.Key() {
+		return at.Step
+	}
+	return 0
+}
+
+func (h *Hall) HasAnswered(l *walkthrough.Lesson, step int) bool {
+	return h.votes.isFrozen(asked{l.Key(), step})
+}
 
 // voteIn returns the open question of the presenter's own lesson on these screens, the last of which is visible.
 func (p *presenter) voteIn(screens []*screen.Model) (vote screen.Vote) {
@@ -128,7 +147,7 @@ func (p *presenter) freezeAnswered(m *screen.Model) {
 	case w.OpenQuestion() != nil:
 		p.question = q
 	case w.Question() != nil:
-		votes.freeze(q, wasOpen, p.hall.Students() > 0)
+		votes.freeze(q, p.hall.Students() > 0)
 	case w.Current() == nil:
 		votes.freezeVoted(func(other asked) bool { return other.Lesson == q.Lesson })
 	}
@@ -161,6 +180,7 @@ func (p *presenter) voteItems(m *screen.Model) []screen.Item {
 	again := func(m *screen.Model) {
 		if choices := p.hall.listChoices(w.Lesson, w.Step); len(choices) > 0 {
 			p.ballot = ballot{rounds: p.ballot.rounds + 1, repeated: q}
+			p.hall.votes.beginRound(q)
 			copy(p.ballot.earlier[:], countOptions(w.Question(), choices))
 			m.ShowNote(m.T("the class votes again; each vote stands until its student changes it"))
 		}
@@ -174,9 +194,27 @@ func (g *guest) vote(m *screen.Model, w *lessonstate.Walk) {
 		m.ShowNote(m.T("the vote is closed")) // their screen was behind the presenter's
 		return
 	}
-	g.saving.skip()
-	g.hall.changed()
+	g.saveVote()
 	m.ShowNote(lessons.DescribeAnswer(m, w))
+}
+
+// Answered casts an answer in the homework. It is final once the guest has seen the step's result, or their score.
+func (g *guest) Answered(m *screen.Model) {
+	w := m.Mode().Lesson()
+	isHomework := slices.ContainsFunc(g.hall.homework, func(l *walkthrough.Lesson) bool { return l.Key() == w.Lesson.Key() })
+	hasScore := w.Progress.Of(w.Lesson).Finished && g.hall.votes.choicesOf(g.number)[askedIn(w)] != 0
+	if isHomework && !w.Passed(w.Step) && !hasScore && g.hall.votes.cast(askedIn(w), g.number, w.Answers[w.Step]) {
+		g.saveVote()
+	}
+}
+
+// saveVote saves the guest's place and the file of the answers without delay.
+func (g *guest) saveVote() {
+	g.saving.skip()
+	if g.hall.folder.Accepts() {
+		g.hall.saving.skip()
+	}
+	g.hall.changed()
 }
 
 // isVoteClosed reports whether the screen of the class shows a question that takes no votes. A question on a student's

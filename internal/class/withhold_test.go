@@ -256,3 +256,28 @@ func TestAnOldErrorDoesNotReturnAfterALesson(t *testing.T) {
 	s.Press("q")
 	s.Lacks("no lesson")
 }
+
+func TestTheStepsFromTheNextClusterOnStayOpen(t *testing.T) {
+	c, s := beginExam(t, "## Summary", "## Ask\n```question\nIs x there?\n- yes :: len(node(1).kv) > 0\n- no :: len(node(1).kv) == 0\n```\n```raft\nrun 1\n```\n"+
+		"## Anew\n```raft\ncluster nodes=3\nsettle\n---\n```\n## Summary")
+	s.Press("X")
+	s.Shows("5 of 6: Anew")
+	s.Press("backspace")
+	s.Shows("solve the task first")
+	c.restart(s)
+	s = c.join("anna")
+	s.openStep(5)
+	if s.Shows("6 of 6: Summary"); s.hasSecret() {
+		t.Fatal("the lesson has run the solution")
+	}
+	s.openStep(1)
+	s.Enter("campaign 2", "settle")
+	s.openStep(3)
+	s.Press("1", " ")
+	s.PlayToTheEnd()
+	if w := s.M.Mode().Lesson(); w.Question().Options[w.Done[3].Right.Options()[0]].ID() != "len(node(1).kv) > 0" || !s.hasSecret() {
+		t.Errorf("the steps that were left out have not run:\n%s", s.M.View())
+	}
+	s.openStep(4)
+	s.Shows("5 of 6: Anew")
+}

@@ -39,12 +39,12 @@ func (r *reader) refuseLateAnswer(m *screen.Model, option int) {
 // answer returns the action of a digit.
 func (r *reader) answer(option int, then screen.Action) screen.Action {
 	return func(m *screen.Model) {
-		if !r.walk.TakesAnswer() {
-			r.refuseLateAnswer(m, option)
+		if m.Role().Rights().OpenVote.Lesson != nil && !m.Mode().Traits().ReadOnly {
+			m.ShowError(m.F("an answer on your own copy is no vote; %s returns to the class", m.KeyOf(keyaction.Quit)))
 			return
 		}
-		if m.AwaitsVote() && !m.Mode().Traits().ReadOnly {
-			m.ShowError(m.F("an answer on your own copy is no vote; %s returns to the class", m.KeyOf(keyaction.Quit)))
+		if !r.walk.TakesAnswer() {
+			r.refuseLateAnswer(m, option)
 			return
 		}
 		if r.walk.FollowsSlides && r.hasMoreText(m) {

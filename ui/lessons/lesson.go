@@ -145,6 +145,7 @@ func (l *lessonMode) supplyKeys(m *screen.Model) {
 
 func (l *lessonMode) noteAnswer(m *screen.Model) {
 	l.walk.Click = lessonstate.LastClick // it has the question
+	m.Role().Answered(m)
 	l.saveProgress(m)
 }
 
@@ -260,6 +261,7 @@ func (l *lessonMode) reach(m *screen.Model, p lessonstate.Position, then func())
 	m.WaitLonger()
 	w := l.walk
 	w.Running, w.Pending = true, false
+	w.CatchUp(p)
 	where, reached := w.Place(p)
 	line := fmt.Sprintf("goto %d", where.At)
 	if where.Branch != m.State().Branch.Name {
@@ -275,6 +277,8 @@ func (l *lessonMode) reach(m *screen.Model, p lessonstate.Position, then func())
 			m.ClearStatus()
 			l.reach(m, p, then)
 		}, session.OfLesson)
+	case !reached && l.whyWithheld(m) != "" && w.LeaveOut():
+		l.reach(m, p, then)
 	case !reached:
 		lines := w.Advance()
 		l.runLines(m, lines, nil, func() { l.reach(m, p, then) })

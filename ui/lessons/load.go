@@ -75,7 +75,7 @@ func (g Guest) Load(s *Stored, shelf *session.Shelf, isCopy bool) Loaded {
 // hasPassedBar reports whether a lesson was opened behind a task that bars the reader, which 0.15.0 has allowed.
 func (l *lessonMode) hasPassedBar(s *Stored, edit lessonstate.Edit) bool {
 	first := edit.Position(lessonstate.Position{Step: s.FirstStep})
-	return l.walk.Withholds && l.walk.Allowed(first) != first
+	return l.walk.Withholds && slices.ContainsFunc(l.walk.Lesson.Tasks(), func(task int) bool { return task < first.Step && l.walk.Bars(task) })
 }
 
 // FindOutline returns the outline that the lesson had. For a teacher's lesson of 0.13.0, it is a guess if the commands have

@@ -187,9 +187,13 @@ func (l *lessonMode) playSolution(m *screen.Model) {
 	l.runStep(m)
 }
 
-// leaveTask goes to the next step, and does not show the solution.
+// leaveTask goes to the next step that is open to the reader, and does not show the solution.
 func (l *lessonMode) leaveTask(m *screen.Model) {
-	l.turnTo(m, l.walk.Beginning(l.walk.Step+1))
+	next, hasNext := l.walk.NextCluster(l.walk.Step)
+	if !hasNext || !l.isBarred(m) {
+		next = l.walk.Step + 1
+	}
+	l.turnTo(m, l.walk.Beginning(next))
 }
 
 // turnTo is walkTo for a reader who may leave a task. A session has only one attempt, so another task discards its moves.

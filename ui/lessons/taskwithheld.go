@@ -16,19 +16,30 @@ func (r *reader) whyWithheld(m *screen.Model) string {
 	return screen.Unless(!user.GetsNoSolutions, m.T("the class withholds the solutions of all lessons"))
 }
 
+// isBarred reports whether the reader must solve the shown task to see the next step.
+func (r *reader) isBarred(m *screen.Model) bool {
+	return r.whyWithheld(m) != "" && r.walk.Bars(r.walk.Step)
+}
+
 func (r *reader) whyNoHint(m *screen.Model) string {
 	hasHint := r.walk.Task() != nil && r.nextHintOfAuthor(m) >= 0
 	return screen.Unless(hasHint || r.whyWithheld(m) == "", m.T("this task has no further hint"))
 }
 
 // limit returns the furthest position on the way to p that the reader may see, and why that is not p. The history of a
-// position can have a withheld solution, or the answer to the question on which the class votes. Each way to a step ends in
+// position can have a withheld solution, or an answer that the presenter has not shown yet. Each way to a step ends in
 // reach, which obeys this limit.
 func (l *lessonMode) limit(m *screen.Model, p lessonstate.Position) (allowed lessonstate.Position, why string) {
 	w, vote := l.walk, m.Role().Rights().OpenVote
 	showsAnswer := p.Step > vote.Step || p.Step == vote.Step && p.Ran
 	if vote.IsIn(w.Lesson) && showsAnswer {
 		p, why = w.Beginning(vote.Step), m.F("the class is voting on step %d; wait until the presenter shows the answer", vote.Step+1)
+	}
+	if class := m.Role().Rights().Class; class != nil {
+		isAnswered := func(step int) bool { return class.HasAnswered(w.Lesson, step) }
+		if allowed, question := w.AllowedInClass(p, class.StepIn(w.Lesson), isAnswered); allowed != p {
+			p, why = allowed, m.F("the presenter has not answered the question of step %d yet", question+1)
+		}
 	}
 	switch allowed = w.Allowed(p); {
 	case allowed == p || l.whyWithheld(m) == "":

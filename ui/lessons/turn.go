@@ -21,7 +21,13 @@ func whyNotInLesson(m *screen.Model) string {
 // urgeAnswer asks for an answer if the reader has not answered the question, once for each question. It reports whether
 // it has asked.
 func (l *lessonMode) urgeAnswer(m *screen.Model) bool {
-	if !l.walk.Urge() {
+	w, lacksVotes := l.walk, m.Role().Rights().LacksVotes
+	if lacksVotes != nil && w.OpenQuestion() != nil && w.Urged != w.Step+1 && lacksVotes() {
+		w.Urged = w.Step + 1
+		m.ShowNote(m.F("nobody has voted yet; %s again shows the answer, and ends the vote", m.KeyOf(keyaction.LessonNext)))
+		return true
+	}
+	if !w.Urge() {
 		return false
 	}
 	if m.Touch() {

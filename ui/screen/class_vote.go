@@ -86,7 +86,7 @@ func (m *Model) isTyping() bool {
 		return box.Input.Value() != ""
 	case *pager:
 		return box.Searching()
-	case *form:
+	case *form, *namePrompt:
 		return true
 	}
 	return false

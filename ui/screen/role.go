@@ -36,6 +36,8 @@ type Role interface {
 	Updated(s *Screens, msg tea.Msg) tea.Cmd
 	// Worked is called when the user may have solved a task, or have had help with it.
 	Worked(m *Model)
+	// Answered is called when the user has changed their answer to the question of a lesson that the screen runs.
+	Answered(m *Model)
 	// Show adds the mode's part to a frame, and the role's part around it.
 	Show(m *Model, f *frame.Frame)
 	// Reconnect says how the user comes back if their connection breaks: a note for the home screen, and the command for
@@ -60,6 +62,10 @@ type Rights struct {
 	GetsNoSolutions bool
 	// OpenVote is the question whose answer the user may not see yet. It is zero for none.
 	OpenVote Vote
+	// Class is nil unless the user follows a presenter. LacksVotes is nil unless they present to a class. It reports whether
+	// students are connected, and none has voted on the open question.
+	Class      Class
+	LacksVotes func() bool
 	// suspend allows suspending the process.
 	suspend bool
 	// motion allows moving pictures. ShortestPicture is the least time for a picture of a lesson that plays.
@@ -73,6 +79,14 @@ type Rights struct {
 type Vote struct {
 	Lesson *walkthrough.Lesson
 	Step   int
+}
+
+// Class says how far a presenter has come. Steps count from 0.
+type Class interface {
+	// StepIn returns the presenter's step in a lesson, 0 if they present another one.
+	StepIn(l *walkthrough.Lesson) int
+	// HasAnswered reports whether they have shown the answer to the question of a step.
+	HasAnswered(l *walkthrough.Lesson, step int) bool
 }
 
 // localUser has all rights.
@@ -113,6 +127,7 @@ func (localUser) Words() []PromptWord                     { return nil }
 func (localUser) Accept(*Model, tea.KeyMsg) bool          { return true }
 func (localUser) Updated(*Screens, tea.Msg) tea.Cmd       { return nil }
 func (localUser) Show(m *Model, f *frame.Frame)           { m.mode.Show(m, f) }
+func (localUser) Answered(*Model)                         {}
 func (localUser) Worked(*Model)                           {}
 func (localUser) Reconnect(*Model) (note, command string) { return "", "" }
 func (localUser) Quit(m *Model)                           { leaveOrAsk(m) }

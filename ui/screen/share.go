@@ -50,6 +50,8 @@ func share(m *Model) {
 // linkTo returns the link to the screen.
 func linkTo(m *Model) (SharedLink, error) {
 	switch {
+	case m.appearance.PageURL == "" && !m.role.Rights().Files && m.role.Rights().InClass:
+		return SharedLink{}, say.Errorf("this server has no address of raftviz's page; ask your teacher")
 	case m.appearance.PageURL == "":
 		return SharedLink{}, say.Errorf(`write the address of raftviz's page into the configuration: page = "https://…"`)
 	case m.running != nil:

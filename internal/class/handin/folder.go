@@ -90,6 +90,9 @@ func (f *Folder) removeLeftovers() {
 // Accepts reports whether work is written to files.
 func (f *Folder) Accepts() bool { return f.dir != "" }
 
+// Dir returns the path of the folder, "" if it accepts no work.
+func (f *Folder) Dir() string { return f.dir }
+
 // look reads the headers of new and changed files, because the teacher can edit the folder at any time.
 func (f *Folder) look() { f.files = f.scan("", ending, f.files) }
 

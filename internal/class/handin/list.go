@@ -86,3 +86,18 @@ func (r *Row) add(now Result) {
 		r.Tasks[at] = now
 	}
 }
+
+// Names returns the name of each student who has a place, by its number. A name can be "". It reads no file.
+func (f *Folder) Names() map[int]string {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	names := map[int]string{}
+	for _, s := range f.students {
+		if s.key != "" {
+			names[s.number] = s.nameOfKey()
+		}
+		names[s.number] = cmp.Or(names[s.number], s.name)
+	}
+	delete(names, 0)
+	return names
+}

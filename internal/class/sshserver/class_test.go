@@ -221,17 +221,20 @@ func TestAStudentTriesSomethingAndReturnsToTheClass(t *testing.T) {
 	t.Parallel()
 	p := newPresenter(t)
 	c := connect(t, p.address, "anna")
-	c.wait("you: student")
-	c.press("a")
+	c.wait("your name")
+	c.press("Anna\ra")
 	c.wait("yours, student 1")
-	p.press(toNextStep + toNextStep)
-	c.wait("the class has a new question")
-	p.press("Ajj\rA\r") // the first two items are about the vote
+	p.press("A\rA\r")
 	c.wait("the class sees your cluster")
 	p.press("q")
 	c.wait("yours, student 1")
-	c.press("q")
-	c.wait("you: student")
+	c.press(":crash 1\r")
+	c.wait("crashed")
+	p.press(toNextStep + toNextStep)
+	c.wait("a returns to your cluster")
+	c.wait("ten more ticks?")
+	c.press("1")
+	c.wait("you chose answer 1")
 }
 
 func TestAStudentWhoHasLeftCountsOnlyWithAVote(t *testing.T) {

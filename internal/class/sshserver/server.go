@@ -50,6 +50,8 @@ type Options struct {
 	// MemoryMiB limits the live heap of the process, 0 for DefaultMemoryMiB. Above it, the server cancels searches.
 	// Then it closes the clusters of the users who keep most, and offers to restore them.
 	MemoryMiB int
+	// Page is the address of raftviz's page for the links of users, "" for none.
+	Page string
 }
 
 // DefaultMemoryMiB is the default of Options.MemoryMiB.
@@ -299,7 +301,7 @@ func (s *Server) place(on ssh.Session, in lang.Language, t class.Terminal) (*pla
 		back = class.Return{Command: returnCommand(on)}
 	}
 	back.Place = user.String()
-	seat, err := s.Hall.NewSeat(key, screen.Appearance{Language: in, StartsWithRing: true}, t, back)
+	seat, err := s.Hall.NewSeat(key, screen.Appearance{Language: in, StartsWithRing: true, PageURL: s.Page}, t, back)
 	if err != nil {
 		return nil, err
 	}

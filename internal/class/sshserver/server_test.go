@@ -198,8 +198,8 @@ func TestASessionThatIsHandedInCanBeGraded(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "homework")
 	c := connect(t, serve(t, Options{HandIn: dir}).Addr().String(), "anna")
-	c.wait("Explore a cluster")
-	c.press("\x1b")
+	c.wait("your name")
+	c.press("\r\x1b")
 	c.wait("for the first Ready")
 	c.press("\x1b[200~cluster nodes=5 seed=1\nuntil leader != 0\nisolate 5\nuntil len(leaders) == 2\nwhy 9\x1b[201~\r")
 	c.wait("n9 was never started") // the answer to the last line

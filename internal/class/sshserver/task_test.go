@@ -38,7 +38,7 @@ func TestTwoStudentsSolveATaskAndTheTeacherShowsOneSolution(t *testing.T) {
 	teacherSees("0 of 2 have solved it", p.press, ":walk '"+file+"'\r")
 	for _, s := range students {
 		s.wait("solve it on your own cluster")
-		s.press("a")
+		s.press("\ra") // without a name
 		s.wait("I hint")
 	}
 	first, second := students[0], students[1]

@@ -310,13 +310,14 @@ const maxChoices = 8
 func drawPrompt(f *frame.Frame, c grid.Canvas, at grid.Rect) {
 	p, row := f.Prompt, c.Sub(at)
 	cover(f, row)
-	row.Text(1, 0, paint.AccentStrong, cmp.Or(p.Sign, ":"))
-	input := row.W() - 3
-	if used := grid.Width(p.Input.Value()) + 6; used+grid.Width(p.Hint) < row.W() {
+	sign := cmp.Or(p.Sign, ":")
+	row.Text(1, 0, paint.AccentStrong, sign)
+	input := row.W() - 2 - grid.Width(sign)
+	if grid.Width(p.Input.Value())+3+grid.Width(p.Hint) < input {
 		row.Right(row.W()-1, 0, paint.Dim, p.Hint)
-		input = row.W() - 4 - grid.Width(p.Hint)
+		input -= 1 + grid.Width(p.Hint)
 	}
-	drawInput(p.Input, row, 2, input)
+	drawInput(p.Input, row, 1+grid.Width(sign), input)
 	if len(p.Choices) == 0 {
 		return
 	}

@@ -34,8 +34,9 @@ type storedPlace struct {
 }
 
 type storedResult struct {
-	Right   int      `json:"Right"`
-	Outputs []string `json:"Outputs"`
+	Right    int      `json:"Right"`
+	Outputs  []string `json:"Outputs"`
+	BarredBy int      `json:"BarredBy,omitempty"`
 }
 
 // storedAttempt is a frame.Attempt.
@@ -82,7 +83,7 @@ func (w *Walk) Store() Stored {
 		s.Answers[step] = answer.Number(w.questionAt(step)) + 1
 	}
 	for step, r := range w.Done {
-		s.Done = append(s.Done, storedResult{r.Right.Number(w.questionAt(step)), r.Outputs})
+		s.Done = append(s.Done, storedResult{r.Right.Number(w.questionAt(step)), r.Outputs, r.barredBy})
 	}
 	for p := (Position{-1, true}); len(s.Places) < len(w.places); p = w.After(p) {
 		s.Places = append(s.Places, storedPlace{StoredPosition(p), w.places[p].Branch, w.places[p].At})
@@ -97,7 +98,7 @@ func (w *Walk) Store() Stored {
 func (w *Walk) Load(s Stored) {
 	w.Position, w.latest, w.Attempt = Position(s.Position), Position(s.Latest), s.Attempt.load()
 	for step, r := range s.Done {
-		w.Done = append(w.Done, Result{ChoiceOfNumber(w.questionAt(step), r.Right), r.Outputs})
+		w.Done = append(w.Done, Result{ChoiceOfNumber(w.questionAt(step), r.Right), r.Outputs, r.BarredBy})
 	}
 	w.VisitedTask, w.Withholds, w.Running = s.VisitedTask, s.Withholds, s.Running
 	for step, answer := range s.Answers {

@@ -103,6 +103,8 @@ type Result struct {
 	Right Choice
 	// Outputs are the outputs of its commands.
 	Outputs []string
+	// barredBy is the step, from 1, of the task because of which LeaveOut has run no commands. It is 0 if they have run.
+	barredBy int
 }
 
 // New returns a lesson that has not begun. Begin or Follow must be called next.
@@ -200,7 +202,7 @@ func (w *Walk) Reached(here Location, v *view.View, outputs []string) (err error
 			right, err = -1, &script.Error{Name: w.Lesson.File, Line: q.Line, Err: err}
 		}
 	}
-	w.Done = append(w.Done, Result{ChoiceOfNumber(w.Question(), right), outputs})
+	w.Done = append(w.Done, Result{Right: ChoiceOfNumber(w.Question(), right), Outputs: outputs})
 	return err
 }
 

@@ -124,6 +124,9 @@ func (p *page) formatVoters() paint.Piece {
 	if p.IsVoteClosed {
 		return paint.Label(p.T("the vote is closed"))
 	}
+	if p.EarlierVotes != nil {
+		return paint.Label(p.F("%d of %d have voted again", p.VotedAgain, p.Voters))
+	}
 	return paint.Label(p.F("%d of %d have answered", p.countVotes(), p.Voters))
 }
 

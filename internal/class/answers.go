@@ -1,0 +1,134 @@
+package class
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftviz/cluster/disk"
+	"raftviz/cluster/grade"
+	"raftviz/cluster/say"
+	"raftviz/ui/lessons/lessonstate"
+	"raftviz/ui/screen"
+)
+
+// This file writes the ledger as a table for the teacher.
+
+// formatAnswers returns the CSV with a row for each place, and a column for each question that has votes. It is nil without any.
+func (h *Hall) formatAnswers() []byte {
+	polls, names := h.votes.copyVoted(), h.folder.Names()
+	if len(polls) == 0 {
+		return nil
+	}
+	questions, headings := slices.SortedFunc(maps.Keys(polls), compareAsked), []string{"student", "place"}
+	outOf := 0
+	for _, q := range questions {
+		if polls[q].counts() {
+			outOf++
+		}
+		headings = append(headings, grade.AsText(h.describeQuestion(q, polls[q].right)))
+		for place := range polls[q].choices {
+			names[place] += "" // the teacher can have removed their key
+		}
+	}
+	rows := [][]string{append(headings, "score", "out of")}
+	for _, place := range slices.Sorted(maps.Keys(names)) {
+		row, score := []string{grade.AsText(names[place]), strconv.Itoa(place)}, 0
+		for _, q := range questions {
+			choice := polls[q].choices[place]
+			if row = append(row, formatChoice(choice)); choice != 0 && choice == polls[q].right {
+				score++
+			}
+		}
+		rows = append(rows, append(row, strconv.Itoa(score), strconv.Itoa(outOf)))
+	}
+	var table bytes.Buffer
+	_ = grade.WriteTable(&table, rows) // a buffer has no errors
+	return table.Bytes()
+}
+
+// describeQuestion returns a heading such as "election 4: Who wins? (right: 2)".
+func (h *Hall) describeQuestion(q asked, right lessonstate.Choice) string {
+	heading := fmt.Sprint(strings.TrimSuffix(filepath.Base(q.Lesson), ".md"), " ", q.Step+1)
+	if outline := h.outlineOf(q.Lesson); q.Step < len(outline) {
+		heading += ": " + outline[q.Step].Title
+	}
+	return fmt.Sprintf("%s (right: %s)", heading, cmp.Or(formatChoice(right), "not shown yet"))
+}
+
+// formatChoice returns the numbers of the options on the screen, such as "1+3".
+func formatChoice(c lessonstate.Choice) string {
+	return strings.Join(say.Each(c.Options(), func(option int) string { return strconv.Itoa(option + 1) }), "+")
+}
+
+// solveHomework gives the ledger the right answers of the homework, if a file needs them. A lesson that fails has none after
+// its error.
+func (h *Hall) solveHomework(ctx context.Context) {
+	for _, l := range h.homework {
+		if l.Questions() == 0 || !h.folder.Accepts() {
+			continue
+		}
+		right, _ := l.RightChoices(ctx)
+		for step, number := range right {
+			h.votes.setRight(asked{l.Key(), step}, lessonstate.ChoiceOfNumber(l.Steps[step].Question, number))
+		}
+	}
+}
+
+// keepAnswers brings the file of the answers in the folder of the hand-ins up to date. It leaves a file that the teacher has
+// changed, or that another class has written, and takes a free name. class writes the file of the class.
+func (h *Hall) keepAnswers(class *writer) {
+	table, dir, name := h.formatAnswers(), h.folder.Dir(), h.answers.Name
+	if table == nil || dir == "" {
+		return
+	}
+	old, err := os.ReadFile(filepath.Join(dir, name))
+	if isOwn := err == nil && slices.Contains(h.answers.Sums[:], checksum(old)); !isOwn {
+		name, old = findFreeName(dir), table
+	} else if bytes.Equal(old, table) {
+		return
+	}
+	h.answers = answersFile{name, [2]string{checksum(old), checksum(table)}}
+	h.saveClass(class)          // first, so that the file is known after a crash
+	_ = os.MkdirAll(dir, 0o700) // the teacher can have moved it away; the write reports a problem
+	switch err := disk.WriteOutput(filepath.Join(dir, name), table); {
+	case err != nil && h.warning.get() == nil:
+		h.Warn(answersNotWritten)
+	case err == nil && h.warning.get() == answersNotWritten:
+		h.Warn(nil)
+	}
+}
+
+var answersNotWritten = say.New("the file of the answers cannot be written into the folder of the hand-ins")
+
+// saveAnswers writes the table into a new file in the working folder.
+func (h *Hall) saveAnswers(m *screen.Model) {
+	table, name := h.formatAnswers(), findFreeName(".")
+	if table == nil {
+		m.ShowError(m.T("nobody has voted yet"))
+	} else if err := disk.CreateOutput(name, table); err != nil {
+		m.ShowFailure(err)
+	} else {
+		m.ShowAnswer(m.F("the answers are in %s, in the working folder", name))
+	}
+}
+
+// findFreeName returns a name for the file of the answers that a folder does not have.
+func findFreeName(dir string) string {
+	for n, name := 2, "answers.csv"; ; n++ {
+		if _, err := os.Lstat(filepath.Join(dir, name)); err != nil { // the write reports a problem of the folder
+			return name
+		}
+		name = fmt.Sprintf("answers-%d.csv", n)
+	}
+}
+
+func checksum(content []byte) string { return fmt.Sprintf("%.8x", sha256.Sum256(content)) }

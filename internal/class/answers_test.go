@@ -1,0 +1,104 @@
+package class
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"raftviz/walkthrough"
+)
+
+// readAnswers brings the file of the answers up to date, and returns its lines by their second cell.
+func (c *savedClass) readAnswers() map[string]string {
+	c.hall.solveHomework(c.t.Context())
+	c.hall.keepAnswers(&writer{hall: c.hall, file: c.hall.files.Class()})
+	rows := map[string]string{}
+	for line := range strings.Lines(c.readHandIn("answers.csv")) {
+		rows[strings.Split(line, ",")[1]] = strings.TrimSpace(line)
+	}
+	return rows
+}
+
+func (c *savedClass) readHandIn(name string) string {
+	text, _ := os.ReadFile(filepath.Join(c.handIns, name))
+	return string(text)
+}
+
+func TestHomeworkCountsTheAnswerFromBeforeItsResult(t *testing.T) {
+	c := beginSavedClass(t, nil)
+	c.homework = []*walkthrough.Lesson{pollLesson(t)}
+	c.hall.SetHomework(c.homework)
+	anna, ben := c.join("anna"), c.join("ben")
+	anna.Enter("hand-in Anna", "walk poll")
+	anna.Press("3", "2", " ", "backspace", "1", " ", " ", "1", "2")
+	ben.Enter("walk poll")
+	ben.Press(" ", " ", "backspace", "1", " ", " ", "3") // he has read the first answer
+	ben.openStep(pollQuestions)
+	ben.Press(" ", "C", "1", "2")
+	for range 2 {
+		c.readAnswers()
+		const want = "\ufeffstudent,place,poll 1: One (right: 1),poll 2: Several (right: 1+2),score,out of\nAnna,1,2,1+2,1,2\n,2,,3,0,2\n"
+		if got := c.readHandIn("answers.csv"); got != want {
+			t.Errorf("the file is\n%s", got)
+		}
+		c.restart(anna, ben)
+	}
+}
+
+func TestTheFileOfTheAnswersReplacesNoFileOfTheTeacher(t *testing.T) {
+	c := beginSavedClass(t, pollLesson(t))
+	anna := c.join("anna")
+	anna.Press("1")
+	c.readAnswers()
+	_ = os.WriteFile(filepath.Join(c.handIns, "answers.csv"), []byte("my,notes\n"), 0o600)
+	c.readAnswers()
+	c.restart(anna)
+	c.join("anna").Press("2")
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	c.hall.SaveChanges(ctx)
+	if own, now := c.readHandIn("answers.csv"), c.readHandIn("answers-2.csv"); own != "my,notes\n" || !strings.HasSuffix(now, "not shown yet),score,out of\n,1,2,0,0\n") {
+		t.Errorf("the files are %q and %q", own, now)
+	}
+	t.Chdir(c.handIns)
+	c.teacher.Press("A", "n", "s")
+	c.teacher.Shows("the answers are in answers-3.csv")
+	if got := c.readHandIn("answers-3.csv"); got != c.readHandIn("answers-2.csv") {
+		t.Errorf("the saved file is %q", got)
+	}
+}
+
+func TestANameNeverDelaysAVote(t *testing.T) {
+	c := beginSavedClass(t, pollLesson(t))
+	anna := c.join("anna")
+	anna.Send(func() { anna.seat.guest.lacksName = true })
+	anna.Shows("your name", "esc skip")
+	anna.Press("=", "enter")
+	anna.Shows("give your name")
+	anna.Press("backspace", "A", "n", "2", "n")
+	c.showStep(anna, 2)
+	anna.Press("3", "a", "enter")
+	anna.Lacks("your name")
+	if got := c.readAnswers()["1"]; got != "Anna,1,2,3,0,0" {
+		t.Errorf("the row is %q", got)
+	}
+}
+
+func TestAQuestionWithoutVotesIsAskedAboutOnceAndCountsForNobody(t *testing.T) {
+	c := beginSavedClass(t, pollLesson(t))
+	anna := c.join("anna")
+	c.teacher.Press(" ")
+	c.teacher.Shows("nobody has voted yet", "0 of 1 have answered")
+	c.teacher.Press(" ")
+	c.showStep(anna, 2)
+	anna.Press("1")
+	c.teacher.Press("2", " ")
+	c.teacher.Lacks("nobody has voted yet")
+	c.teacher.openStep(pollQuestions)
+	c.teacher.Press(" ")
+	anna.follow()
+	anna.Shows("1 of 1 question answered right")
+	c.teacher.Lacks("answered right")
+}

@@ -1,0 +1,59 @@
+package screen
+
+import (
+	"strings"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/prompt"
+	"raftviz/ui/screen/keyaction"
+	"raftviz/walkthrough"
+)
+
+// namePrompt asks a student for their name. It covers no question, and lets a vote pass.
+type namePrompt struct{ promptLine }
+
+// AskName asks for the user's name, and gives it to set unless they skip that. After an error of set, the prompt stays open. It
+// does nothing and reports false while the screen starts, is busy, or has another box.
+func (m *Model) AskName(set func(name string) error) bool {
+	if m.trace.len == 0 || m.Busy() || m.overlay != nil && m.overlay != overlay(m.home) {
+		return false
+	}
+	p := &namePrompt{promptLine{place: inPrompt, changed: func(string) string { return "" }}}
+	p.Line = prompt.New(m.T("your name, for the teacher:")+" ", "", func(_, _ string) []frame.Choice { return nil }, &prompt.History{})
+	p.done = func(text string, ok bool) {
+		if name := strings.Join(strings.Fields(text), " "); ok && name != "" {
+			if err := set(name); err != nil {
+				m.overlay = p
+				m.ShowError(m.Say(err))
+			}
+		}
+	}
+	m.overlay = p
+	return true
+}
+
+func (p *namePrompt) key(m *Model, k tea.KeyMsg) {
+	action := m.actionIn(onLesson, k)
+	for option := range walkthrough.MaxOptions {
+		if action == keyaction.Answer(option+1) && (m.AwaitsVote() || p.Input.Value() == "") {
+			m.mainKey(k)
+			return
+		}
+	}
+	if strings.HasPrefix(k.String(), ":") && p.Input.Value() == "" { // the user wants a command instead
+		m.openPrompt(k.String()[1:])
+		return
+	}
+	p.promptLine.key(m, k)
+}
+
+func (p *namePrompt) show(m *Model, f *frame.Frame) {
+	p.promptLine.show(m, f)
+	f.Keys = []frame.Hint{m.hintFor(keyaction.PromptRun, m.Within("key", "done")), m.hintFor(keyaction.PromptClose, m.Within("key", "skip"))}
+	if m.AwaitsVote() {
+		last := keyaction.Answer(len(m.mode.Lesson().Question().Options))
+		f.Keys = append(f.Keys, frame.Hint{Key: m.KeyOf(keyaction.Answer(1)) + " … " + m.KeyOf(last), Does: m.Within("key", "answer")})
+	}
+}
