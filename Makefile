@@ -1,4 +1,4 @@
-# `make ci` runs all that CI runs. docs/performance.md says how long each check takes.
+# `make ci` runs all that CI runs. docs/dev/performance.md says how long each check takes.
 
 # RELEASE is the newest release.
 RELEASE = 90e240a9
@@ -123,7 +123,7 @@ copy-recorder:
 bench-recorder:
 	for raft in etcd raft; do (cd $(RECORDER)/$$raft && go test -run '^$$' -bench . -benchtime 100x) || exit 1; done
 
-# Compares the speed of raftviz with raftexample, and with the builds in AGAINST. docs/performance.md has the results.
+# Compares the speed of raftviz with raftexample, and with the builds in AGAINST. docs/dev/performance.md has the results.
 bench-upstream:
 	cd internal/live/upstream && go run ./bench $(abspath $(AGAINST))
 
@@ -161,7 +161,7 @@ soak:
 kill:
 	RAFTVIZ_TEST_EFFORT=50 go test ./cmd/raftviz -run TestKilledProcesses -v -timeout 60m
 
-# Prints the figures of docs/performance.md. The last one needs a warm build cache, so run the tests once before.
+# Prints the figures of docs/dev/performance.md. The last one needs a warm build cache, so run the tests once before.
 BENCH = -run '^$$' -bench
 bench:
 	@go version

@@ -34,7 +34,7 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 24
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           path: |
             /go/cache
@@ -69,4 +69,4 @@ jobs:
           go-version: "1.26"
           check-latest: true # govulncheck also reports the standard library
       - run: make tidy
-      - run: go run golang.org/x/vuln/cmd/govulncheck@latest ./...
+      - run: go run golang.org/x/vuln/cmd/govulncheck@v1.10.0 ./...

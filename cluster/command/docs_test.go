@@ -6,6 +6,7 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 	"text/template"
@@ -30,6 +31,12 @@ func page(t *testing.T) []byte {
 	funcs := template.FuncMap{
 		"cell": func(text any) string { return strings.ReplaceAll(fmt.Sprint(text), "|", `\|`) },
 		"code": func(words []string) string { return "`" + strings.Join(words, "`, `") + "`" },
+		// described leaves out the arguments that the usage and the head of the page explain.
+		"described": func(all []Param) []Param {
+			return slices.DeleteFunc(slices.Clone(all), func(p Param) bool {
+				return slices.Contains([]string{"a word without a value", "nodes are 1-9"}, fmt.Sprint(p.Allowed()))
+			})
+		},
 		"sentence": func(word say.Word) string {
 			text := string(word)
 			_, n := utf8.DecodeRuneInString(text)

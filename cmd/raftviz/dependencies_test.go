@@ -9,7 +9,7 @@ import (
 )
 
 func TestDependenciesPageDescribesEveryDirectDependency(t *testing.T) {
-	page, err := os.ReadFile("../../docs/architecture.md")
+	page, err := os.ReadFile("../../docs/dev/architecture.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -33,7 +33,7 @@ func TestDependenciesPageDescribesEveryDirectDependency(t *testing.T) {
 		}
 		direct++
 		if !strings.Contains(string(page), "`"+r.Path+"` |") {
-			t.Errorf("docs/architecture.md does not say what %s is for", r.Path)
+			t.Errorf("docs/dev/architecture.md does not say what %s is for", r.Path)
 		}
 	}
 	if direct == 0 {

@@ -44,6 +44,7 @@ func newInfo(in lang.Language) *cobra.Command {
 		},
 	}
 	l.flags(in, c)
+	c.Flag("view").DefValue = "ring"
 	c.Flags().BoolVar(&keys, "keys", false, in.T("print all actions with their keys"))
 	return c
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"regexp"
 	"strings"
+	"text/tabwriter"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -20,7 +21,7 @@ const langName = "lang"
 // It reads the flag before the commands exist, because newRoot needs the language for their help.
 func language(args []string) (lang.Language, error) {
 	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
-	flags.ParseErrorsAllowlist.UnknownFlags = true
+	flags.ParseErrorsAllowlist.UnknownFlagsHandling = pflag.IgnoreUnknownFlag
 	flags.BoolP("help", "h", false, "")
 	name := flags.String(langName, "", "")
 	// The command reports other errors of the flags.
@@ -61,6 +62,18 @@ func screenLanguage(c *cobra.Command, file config.Config) lang.Language {
 // defaults matches the default values that cobra adds to the help of flags.
 var defaults = regexp.MustCompile(`(?m) \(default ([^:()]*)\)$`)
 
+// plainSwitches removes the value that pflag prints behind a switch, and aligns the descriptions again.
+func plainSwitches(flags string) string {
+	var b strings.Builder
+	columns := tabwriter.NewWriter(&b, 0, 0, 3, ' ', 0)
+	fmt.Fprint(columns, flagColumn.ReplaceAllString(flags, "$1\t"))
+	_ = columns.Flush() // a Builder does not fail
+	return b.String()
+}
+
+// flagColumn matches a flag in the help, up to its description.
+var flagColumn = regexp.MustCompile(`(?m)^( +(?:-\w, )?--.*?)(?:\[=true\|false\])?   +`)
+
 // translateHelp translates cobra's own texts in the help.
 func translateHelp(in lang.Language, root *cobra.Command) {
 	root.InitDefaultHelpCmd()
@@ -68,6 +81,7 @@ func translateHelp(in lang.Language, root *cobra.Command) {
 	root.InitDefaultVersionFlag()
 	translated := fmt.Sprintf(in.T(" (default %s)"), "${1}")
 	cobra.AddTemplateFunc("withDefaults", func(flags string) string { return defaults.ReplaceAllString(flags, translated) })
+	cobra.AddTemplateFunc("plainSwitches", plainSwitches)
 	headings := strings.NewReplacer(
 		"Usage:", in.T("Usage:"),
 		"Aliases:", in.T("Aliases:"),
@@ -78,7 +92,7 @@ func translateHelp(in lang.Language, root *cobra.Command) {
 		"Additional help topics:", in.T("Additional help topics:"),
 		`Use "{{.CommandPath}} [command] --help" for more information about a command.`,
 		in.T(`Use "{{.CommandPath}} [command] --help" for more information about a command.`),
-		"FlagUsages |", "FlagUsages | withDefaults |",
+		"FlagUsages |", "FlagUsages | withDefaults | plainSwitches |",
 	)
 	root.SetUsageTemplate(headings.Replace(root.UsageTemplate()))
 	for _, c := range commandsFrom(root) {

@@ -18,7 +18,7 @@ func pages(t *testing.T) map[string]string {
 	// A block between four backticks can contain others.
 	fenced := []*regexp.Regexp{regexp.MustCompile("(?ms)^ {0,3}````[^`\n]*$.*?^ {0,3}````$"), regexp.MustCompile("(?ms)^ {0,3}```[^`\n]*$.*?^ {0,3}```$")}
 	all := map[string]string{}
-	for _, pattern := range []string{"../../*.md", "../../docs/*.md"} {
+	for _, pattern := range []string{"../../*.md", "../../docs/*.md", "../../docs/dev/*.md"} {
 		files, err := filepath.Glob(pattern)
 		if err != nil || len(files) == 0 {
 			t.Fatalf("%s: %v, %v", pattern, files, err)
@@ -86,7 +86,7 @@ func TestLinksInTheDocumentationHaveATarget(t *testing.T) {
 func TestFilesNamedInContributingExist(t *testing.T) {
 	path := regexp.MustCompile("`((?:cluster|cmd|docs|internal|kv|ui|walkthrough)/[\\w./-]+)`")
 	all := pages(t)
-	for _, page := range []string{"CONTRIBUTING.md", "docs/architecture.md", "docs/recipes.md", "docs/releasing.md"} {
+	for _, page := range []string{"CONTRIBUTING.md", "docs/dev/architecture.md", "docs/dev/recipes.md", "docs/dev/releasing.md"} {
 		found := path.FindAllStringSubmatch(all["../../"+page], -1)
 		if len(found) == 0 {
 			t.Errorf("the test finds no path in %s", page)
@@ -103,7 +103,7 @@ func TestFilesNamedInContributingExist(t *testing.T) {
 func TestPagesNamedOutsideTheDocumentationExist(t *testing.T) {
 	t.Parallel()
 	all, named := pages(t), 0
-	path := regexp.MustCompile(`\b(docs/[\w.-]+\.md|CONTRIBUTING\.md)(?:#([\w-]+))?`)
+	path := regexp.MustCompile(`\b(docs/(?:dev/)?[\w.-]+\.md|CONTRIBUTING\.md)(?:#([\w-]+))?`)
 	withText := []string{".go", ".po", ".md", ".ts", ".html", ".raft", ".txt", ".tmpl", ".dlv", ".yml", ""}
 	err := filepath.WalkDir("../..", func(file string, d fs.DirEntry, err error) error {
 		switch {

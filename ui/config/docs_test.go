@@ -20,28 +20,6 @@ const (
 	renewCommand = "go test ./ui/config -run TestDocs -update"
 )
 
-// place is a part of the program with its actions.
-type place struct {
-	Name    string
-	Actions []config.Action
-}
-
-// places returns the actions whose keys can be changed.
-func places() []place {
-	var ps []place
-	for _, a := range screen.ActionsWith(nil) {
-		if a.Fixed {
-			continue
-		}
-		if n := len(ps); n == 0 || ps[n-1].Name != a.Place {
-			ps = append(ps, place{Name: a.Place})
-		}
-		last := &ps[len(ps)-1]
-		last.Actions = append(last.Actions, a)
-	}
-	return ps
-}
-
 // docsPage returns docs/config.md as the tables of the program describe it.
 func docsPage(t *testing.T) []byte {
 	t.Helper()
@@ -50,7 +28,7 @@ func docsPage(t *testing.T) []byte {
 		t.Fatal(err)
 	}
 	var b bytes.Buffer
-	err = tmpl.Execute(&b, map[string]any{"Renew": renewCommand, "Settings": config.Settings, "Themes": paint.Themes, "Places": places()})
+	err = tmpl.Execute(&b, map[string]any{"Renew": renewCommand, "Settings": config.Settings, "Themes": paint.Themes})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -81,9 +59,25 @@ func TestTheExampleHasTheDefaults(t *testing.T) {
 	if c.Theme != paint.Auto || c.Nodes != 3 || c.Speed != 1 || c.NoMouse || !c.SeedSet {
 		t.Errorf("the settings in the example are %+v, want the defaults", c)
 	}
+	if got := strings.Join(c.Keys["next-tick"], " "); got != ". f5" {
+		t.Errorf("in the example next-tick has the keys %q", got)
+	}
+}
+
+func TestThePrintedKeysAreAValidConfiguration(t *testing.T) {
+	text := "[keys]\n"
+	for _, a := range screen.ActionsWith(nil) {
+		if !a.Fixed {
+			text += a.Line() + "\n"
+		}
+	}
+	c, err := config.Parse("keys", []byte(text), screen.ActionsWith(nil))
+	if err != nil {
+		t.Fatal(err)
+	}
 	for _, a := range screen.ActionsWith(nil) {
 		if got := c.Keys[a.Name]; !a.Fixed && strings.Join(got, " ") != strings.Join(a.Keys, " ") {
-			t.Errorf("in the example %s has the keys %q, want %q", a.Name, got, a.Keys)
+			t.Errorf("%s has the keys %q, want %q", a.Name, got, a.Keys)
 		}
 	}
 }

@@ -58,10 +58,10 @@ func (p *parser) keys(c *Config, value any, actions []Action) {
 func noAction(name string, actions []Action) error {
 	for _, a := range actions {
 		if strings.Contains(a.Name, name) || len(a.Name) > 2 && strings.Contains(name, a.Name) {
-			return say.Errorf("keys: %q is not an action (do you mean %s?); docs/config.md and `raftviz info --keys` list all actions", name, a.Name)
+			return say.Errorf("keys: %q is not an action (do you mean %s?); `raftviz info --keys` lists all actions", name, a.Name)
 		}
 	}
-	return say.Errorf("keys: %q is not an action; docs/config.md and `raftviz info --keys` list all actions", name)
+	return say.Errorf("keys: %q is not an action; `raftviz info --keys` lists all actions", name)
 }
 
 // keyList returns the keys for an action. value is what the file has: a key or a list of keys.

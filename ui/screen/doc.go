@@ -36,7 +36,7 @@
 //		line: "tick N 5", why: []Reason{whyNoChange, whyNotUp}},
 //
 // The help, the configuration and the menus of a touch screen come from that row. If only one mode has the action, leave
-// out line, let why say that the key does nothing elsewhere, and call Supply in the mode's Start. docs/recipes.md has the
+// out line, let why say that the key does nothing elsewhere, and call Supply in the mode's Start. docs/dev/recipes.md has the
 // remaining steps.
 //
 // # A new mode

@@ -290,19 +290,21 @@ func typed(paragraph string) (all []string) {
 }
 
 func TestThingsToTryWorkAsWritten(t *testing.T) {
-	page, err := os.ReadFile("../../docs/examples.md")
+	page, err := os.ReadFile("../../docs/guide.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, section, _ := strings.Cut(string(page), "\n") // the title
-	paragraphs := strings.Split(strings.TrimSpace(section), "\n\n")
-	if len(paragraphs) != 2+len(examples)-3 {
-		t.Fatalf("the section has %d paragraphs, want 2, and one for each example but the election and the two of raftexample", len(paragraphs))
+	_, section, _ := strings.Cut(string(page), "## The examples\n\n")
+	paragraphs := strings.Split(section, "\n\n")
+	rows := strings.Split(paragraphs[2], "\n")[2:]
+	if names := regexp.MustCompile("(?m)^\\| `|`, `figure").FindAllString(paragraphs[2], -1); len(names) != len(examples)-3 {
+		t.Fatalf("the table has %d names, want one for each example but the election and the two of raftexample", len(names))
 	}
-	for _, paragraph := range labtest.Sample(paragraphs[2:], 4) {
-		t.Run(strings.Trim(strings.SplitN(paragraph, "**", 3)[1], "."), func(t *testing.T) {
+	for _, row := range labtest.Sample(rows, 4) {
+		cells := strings.Split(row, "|")
+		t.Run(typed(cells[1])[0], func(t *testing.T) {
 			s := open(t, 80, 24)
-			for _, text := range append(typed(paragraphs[1]), typed(paragraph)...) {
+			for _, text := range append(typed(paragraphs[1]), typed(cells[3])...) {
 				switch {
 				case strings.HasPrefix(text, ":"):
 					s.Press(text, "enter")

@@ -36,17 +36,18 @@ var chineseNames = map[string]string{
 func TestDocsHaveTheTable(t *testing.T) {
 	for _, page := range []struct {
 		file, head string
-		of         Program
-		in         lang.Language
-		names      map[string]string
+		// A row of the program without is in that program's table.
+		of, without Program
+		in          lang.Language
+		names       map[string]string
 	}{
-		{"loops.md", "| what | the small node | the lab |", SmallNode, lang.English, nil},
-		{"raftexample.md", "| what | raftexample | the lab |", Raftexample, lang.English, nil},
-		{"raftexample.zh.md", "| 项目 | raftexample | 实验环境 |", Raftexample, lang.Chinese, chineseNames},
+		{"loops.md", "| what | the small node | the lab |", SmallNode, 0, lang.English, nil},
+		{"raftexample.md", "| what | raftexample | the lab |", Raftexample, SmallNode, lang.English, nil},
+		{"raftexample.zh.md", "| 项目 | raftexample | 实验环境 |", Raftexample, 0, lang.Chinese, chineseNames},
 	} {
 		want := page.head + "\n|---|---|---|"
 		for _, r := range table {
-			if r.of&page.of != 0 {
+			if r.of&page.of != 0 && r.of&page.without == 0 {
 				want += fmt.Sprintf("\n| %s | %s | %s |", cmp.Or(page.names[r.name], r.name), page.in.Say(r.code), page.in.Say(r.lab))
 			}
 		}

@@ -25,10 +25,9 @@ var configFields = NameSection{Title: "raft.Config", Names: []Identifier{
 	{
 		Name: "Config.Applied",
 		Does: "is the last index that the program has applied before a restart. raftexample leaves it 0, so raft returns all committed entries after the snapshot again. " +
-			"raft panics if it is above the commit index on disk, which a crash can lower, or below the snapshot. " +
-			"A store on disk can fsync the commit index first, raise it at the start, or leave this 0 and skip its entries. In each case, it fsyncs the HardState of a Ready with a snapshot, and its start loads raft's snapshot if that is newer than the store. `Storage.InitialState` must then return the store's ConfState. " +
+			"raft panics if it is above the commit index on disk, or below the snapshot. " +
 			"etcd leaves this 0 and skips its puts. etcd 3.5 and 3.6 call `ApplyConfChange` again; 3.7 builds the ConfState from its database, and skips that call up to its consistent index. " +
-			"`restart 2 applied=store` tries a store on disk.",
+			"`restart 2 applied=store` tries a store on disk, and docs/loops.md has its rules.",
 	},
 	{
 		Name: "Config.MaxSizePerMsg", Try: ":cluster msgsize=0",
