@@ -98,7 +98,7 @@ func (f nameFinder) flags(path ...string) {
 
 // commands adds each command, and the fixed words in its usage and in the lists of its values.
 func (f nameFinder) commands(page string) {
-	for _, m := range submatches("^\\| \\[`([a-z!-]+)([^`]*)`\\]", page) {
+	for _, m := range submatches(`^### [a-z!-]+\n\n    ([a-z!-]+)(.*)`, page) {
 		f.add("command", m[1])
 		for _, word := range submatches(`[ \[|]([a-z][a-z-]*=?)`, m[2]) {
 			f.add("command", m[1], word[1])
