@@ -91,11 +91,16 @@ func (m *Model) returnToOrigin(branch string) {
 }
 
 // restartsWithWalk takes the place of "restart N" after a crash before a line, and reports whether it does. The walk begins at main.
+// A user who has crashed the node in another view, or lets the cluster play, does not read lines.
 func (m *Model) restartsWithWalk(line string) bool {
 	if !m.recordsLines() || m.view().Timing.CrashedBefore[m.selected] == nil || !m.isOnSelected(line, "restart") {
 		return false
 	}
 	id, before := m.selected, m.at
+	last := m.placeOrLastLine()
+	if readsLines := m.page == frame.ReadyPage || last != nil && last.Line().IsFatal; !readsLines || m.play.On() {
+		return false
+	}
 	m.Begin(line, func(out Outcome) {
 		m.showOutcome(out, before, false)
 		log := m.logOf(id)
@@ -129,9 +134,15 @@ func (m *Model) sayDeath(id view.NodeID, at *view.Source) string {
 	return m.F("%v has died before %s: this line has not run.", id, at.String())
 }
 
-// tell begins the caption with a crash before a line, if one has happened since the step `before`.
+// tell begins the caption with a crash before a line, if one has happened since the step `before`. A plan for one is all that
+// its step has to tell.
 func (p *programMode) tell(m *Model, before int) {
 	p.narrator.tell(m, before)
+	for _, e := range m.trace.step(m.at).Events {
+		if e.Kind == view.CrashPlanned {
+			m.explain(m.F("%s.", e))
+		}
+	}
 	was := m.trace.step(max(min(before, m.at-1), m.trace.oldest)).View.Timing.CrashedBefore
 	for _, n := range m.view().Nodes {
 		if at := m.view().Timing.CrashedBefore[n.ID]; at != nil && at != was[n.ID] {

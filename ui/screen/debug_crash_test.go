@@ -58,6 +58,10 @@ func crashesBeforeAStatement(s *screen) {
 	s.showsCode(fmt.Sprintf("n1 has died before raft.go:%d", s.M.trace.step(s.M.at-1).View.Node(1).Ready.Code.Next()))
 	s.Press("R")
 	s.walksAt("n1", "func main()")
+	s.Press("esc")
+	s.Do("stage 1 2")
+	s.Press("1", "c", "R")
+	s.Lacks("func main()")
 }
 
 func crashesAtASelectedLine(s *screen) {
@@ -81,6 +85,8 @@ func showsThePlan(s *screen) {
 	s.Do("crash 2 at raft.go:40", "put x 1 nowait", "settle")
 	s.Shows("n2 has died before raft.go:40")
 	s.Lacks("✗ at")
+	s.Do("cluster", "crash 4 at raft.go:40 count 2")
+	s.showsCode("n4 will crash before run 2 of raft.go:40")
 }
 
 func crashesAndRestartsInOneLine(s *screen) {

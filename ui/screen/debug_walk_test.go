@@ -304,7 +304,8 @@ func onlyLooksBack(s *screen) {
 	}
 	s.Press("m", "a", "J", "m")
 	s.Shows("add n5")
-	s.Press("esc", "left", "left", "K", "c")
+	s.Press("esc", "left", "left", "K")
+	s.Do("put z 1")
 	s.Shows("branch-1")
 }
 

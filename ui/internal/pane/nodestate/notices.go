@@ -1,6 +1,8 @@
 package nodestate
 
 import (
+	"strconv"
+
 	"slices"
 
 	"raftviz/cluster/rule"
@@ -52,7 +54,7 @@ func (n Node) lineNotices() []Notice {
 		return nil
 	}
 	at := timing.PlannedCrashes[n.ID]
-	return []Notice{notice(paint.Bad, n.f.F("✗ will crash before %s", at.String()), n.f.F("✗ crash at %s", at.String()), "✗ at "+at.String(), n.f.F("✗ at :%d", at.Line))}
+	return []Notice{notice(paint.Bad, n.f.F("✗ will crash before %s", at.String()), n.f.F("✗ crash at %s", at.String()), "✗ at "+at.String(), "✗ :"+strconv.Itoa(at.Line))}
 }
 
 // brokenRules returns the notice of a node that breaks rules or has its own loop, and else the zero Notice.

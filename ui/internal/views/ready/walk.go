@@ -26,7 +26,7 @@ func (v *readyView) walkListing(l listing) listing {
 		if number == now.Line {
 			r.state, r.hasMark, r.isPresent = next, true, true
 			if now.IsFatal {
-				r.state, r.remark = lost, v.T("crashed here")
+				r.state = lost
 			}
 		} else if line := ran[number]; line != nil {
 			r.state, r.hasMark, changes = done, true, walkpane.Changes(v.Frame, line.Changes())
