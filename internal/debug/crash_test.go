@@ -221,18 +221,17 @@ func TestAPlannedCrash(t *testing.T) {
 	})
 }
 
-// TestTheSmallNodeRecoversFromACrashBeforeEachLine takes the first run of each line in each step.
+// TestTheSmallNodeRecoversFromACrashBeforeEachLine takes the first run of each line for each kind of Ready.
 func TestTheSmallNodeRecoversFromACrashBeforeEachLine(t *testing.T) {
 	labtest.OnlyLong(t)
 	t.Parallel()
-	p := buildWithLines(t, module(t, edited(t)), "--snapshot", "4", "--catchup", "1")
-	const one, three = elected + "put a 1; settle; ", "put b 2; put a 3; put b 4; settle; "
+	p := buildWithLines(t, module(t, edited(t)), "--snapshot", "4", "--catchup", "0")
 	for name, c := range map[string]crashScene{
-		"the first start":     {2, "", "cluster"},
-		"a put on the leader": {1, one, "put a 2 via 1; settle"},
-		"an own snapshot":     {2, one + "put c 1; settle; " + three, "put a 5; settle"},
-		"a received snapshot": {3, one + "crash 3; " + three + three + "restart 3; settle", "run 1"},
-		"a restart":           {2, one + three + "crash 2", "restart 2; settle"},
+		"the first start":                    {2, "", "cluster"},
+		"a put and a snapshot on the leader": {1, elected, "put a 1; settle"},
+		"a put on a follower":                {2, elected + "put a 1; settle", "put a 2 via 2; settle"},
+		"a received snapshot":                {3, elected + "crash 3; put a 1; put b 2; settle; restart 3; settle", "run 1"},
+		"a restart":                          {2, elected + "put a 1; settle; put b 2; settle; put a 3; settle; crash 2", "restart 2; settle"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -253,12 +252,16 @@ func (c crashScene) sweep(t *testing.T, p *debuggee.Program, hasSnapshot bool) {
 		first = r.At() + 1
 	}
 	r.do(c.action)
-	crashes, writesSnapshot := 0, false
+	seen, writesSnapshot := map[string]bool{}, false
 	for _, l := range r.Lab().Lines(c.node).Lines {
-		if l.Step < first || r.Lab().Lines(c.node).CountInStep(l) > 1 {
+		kind := fmt.Sprint(l.Line)
+		if rd := r.Lab().Step(max(l.Step-1, 0)).View.Node(c.node).Ready; rd != nil {
+			kind = fmt.Sprint(l.Line, rd.Snapshot != nil, len(rd.Entries) > 0, len(rd.CommittedEntries) > 0)
+		}
+		if l.Step < first || seen[kind] {
 			continue
 		}
-		crashes, writesSnapshot = crashes+1, writesSnapshot || l.Function == "writeSnapshot"
+		seen[kind], writesSnapshot = true, writesSnapshot || l.Function == "writeSnapshot"
 		t.Run(fmt.Sprintf("line %d in step %d", l.Line, l.Step), func(t *testing.T) {
 			r := run{r.Session, t}
 			defer r.do("branch main; delete-branch crash-1")
@@ -268,8 +271,8 @@ func (c crashScene) sweep(t *testing.T, p *debuggee.Program, hasSnapshot bool) {
 			r.findsNothing()
 		})
 	}
-	if t.Logf("%d crashes", crashes); crashes < 50 || hasSnapshot && !writesSnapshot {
-		t.Errorf("the scene has %d lines; it writes a snapshot: %v", crashes, writesSnapshot)
+	if t.Logf("%d crashes", len(seen)); len(seen) < 50 || hasSnapshot && !writesSnapshot {
+		t.Errorf("the scene has %d lines; it writes a snapshot: %v", len(seen), writesSnapshot)
 	}
 }
 

@@ -43,8 +43,8 @@ func (m *Model) crashesAtLine(line string, further ...string) bool {
 	if m.selectsIn(frame.SourcePane) && item.Kind == frame.Code && int(item.Number) != at.Line {
 		place := view.Source{File: at.File, Line: int(item.Number)}
 		if at = p.Nearest(func(l *linelog.Line) bool { return l.Source == place }); at == nil {
-			m.ShowError(m.F("no run of line %d is recorded on %v; :crash %[2]d at %[3]s:%[1]d plans a crash for its next run",
-				place.Line, p.Node, filepath.Base(place.File)))
+			m.ShowError(m.F("no run of line %d is recorded on %v; :%s plans a crash for its next run",
+				place.Line, p.Node, fmt.Sprintf("crash %d at %s:%d", p.Node, filepath.Base(place.File), place.Line)))
 			return true
 		}
 	}
