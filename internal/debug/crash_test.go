@@ -57,6 +57,7 @@ func inHandler(http.ResponseWriter, *http.Request) {
 	for i := range 20 {
 		os.WriteFile(trail+fmt.Sprint("@round", i+1), nil, 0o600)
 	}
+	go func() { os.WriteFile(trail+"@late", nil, 0o600) }()
 	os.WriteFile(trail+"@last", nil, 0o600)
 }
 `
@@ -129,7 +130,7 @@ func TestACrashComesExactlyBeforeItsLine(t *testing.T) {
 	r := trailed{start(t, p), files}
 	r.do("cluster nodes=1; " + story)
 	for i, l := range r.ran("\tos.WriteFile(") {
-		if l.LeftOut > 0 {
+		if strings.Contains(r.sourceOf(l.Site), "@last") { // the last rounds are not listed
 			i = len(order) - 1
 		}
 		if remark := r.crashAt(1, l); remark != nil || r.At() != l.Step {
@@ -183,6 +184,12 @@ func TestAPlannedCrash(t *testing.T) {
 			t.Error(output)
 		}
 		r.fails("crash 2 cancel", "no crash of n2")
+	})
+	t.Run("a comparison does not count", func(t *testing.T) {
+		r := start(t, p)
+		r.do(elected + "put x 1; settle; crash 2 at " + at("func serve(") + "; compare; expect node(2).up")
+		r.tries("get x via 2")
+		r.do("expect !node(2).up")
 	})
 	t.Run("a wrong place is refused", func(t *testing.T) {
 		r := start(t, p)
