@@ -58,7 +58,7 @@ func TestAStepPlaysBeforeItsResultIsShown(t *testing.T) {
 	}
 	s.watch()
 	s.at(1, true)
-	s.Shows("✓ right: n3", "It leads term 2.", "space next", "i replay", "paused")
+	s.Shows("✓ right: n3", "It leads term 2.", "space next", "@ replay", "paused")
 }
 
 func TestTheSetupOfAStepDoesNotPlay(t *testing.T) {
@@ -86,14 +86,14 @@ func TestAStepPlaysAgainWithItsResult(t *testing.T) {
 	s := openPlaying(t, small)
 	s.Press(" ", " ")
 	end := s.M.At()
-	s.Press("i")
+	s.Press("@")
 	s.Shows("It leads term 2.", "▶ playing", "no leader")
 	if shown, _ := s.watch(); shown[0] != 0 || s.M.At() != end || s.newest() != end {
 		t.Errorf("the replay goes from step %d to %d of %d, want from 0 to %d", shown[0], s.M.At(), s.newest(), end)
 	}
 
 	s = openLesson(t, 80, 24, small)
-	s.Press(" ", "i")
+	s.Press(" ", "@")
 	s.Status("", "motion = false")
 }
 
@@ -345,7 +345,7 @@ func TestMessagesTravelWhileAStepPlays(t *testing.T) {
 
 // After any keys in and around a step that plays, the lesson's key leads back to its text and its cluster.
 func TestRandomKeysDoNotDerailALessonThatPlays(t *testing.T) {
-	keys := []string{" ", " ", " ", "P", "i", "left", "right", "backspace", "[", "]", "{", "}", "T", "u", "+", "-", "esc", "2", "timer", "timer", "timer"}
+	keys := []string{" ", " ", " ", "P", "@", "i", "left", "right", "backspace", "[", "]", "{", "}", "T", "u", "+", "-", "esc", "2", "timer", "timer", "timer"}
 	for seed := range uint64(labtest.Size(1, 40)) {
 		s, random := openPlaying(t, small), rand.New(rand.NewPCG(seed, 0))
 		for range 150 {

@@ -105,7 +105,7 @@ func (h *helpPage) addBasicKeys(m *Model) {
 	for i, k := range keys {
 		x, label := i/rows*basicKeyWidth, m.KeyOf(k.action)
 		for _, other := range k.others {
-			label += k.between + m.keyOrWord(other)
+			label += k.between + m.KeyOf(other)
 		}
 		text := max(basicTextColumn, grid.Width(label)+1)
 		lines[i%rows] = append(lines[i%rows], frame.Part{At: x, Style: paint.Key, Text: label},

@@ -16,7 +16,7 @@ import (
 
 // This file has the keys of the exact Ready. While it is open, it is FieldsPane, so the keys of any list work in it.
 
-// exactWord is the word of the prompt that does the same as the key. A lesson has its own use for that key.
+// exactWord is the word of the prompt that does the same as the key.
 const exactWord = "exact"
 
 // exactKeysWidth is the width from which the bottom line has room for the keys of the pane.
@@ -181,14 +181,6 @@ func (m *Model) addExactKeys(f *frame.Frame) {
 	}
 }
 
-// keyOrWord is KeyOf, but a lesson has a word of the prompt for the exact Ready.
-func (m *Model) keyOrWord(action keyaction.ID) string {
-	if action == keyaction.ExactReady && m.hasLesson() {
-		return ":" + exactWord
-	}
-	return m.KeyOf(action)
-}
-
 // wayToExact names the key after a "print" of a Ready that waits, of which expressions know nothing.
 func (m *Model) wayToExact(out Outcome) string {
 	if out.Spec != command.Find("print") {
@@ -203,7 +195,7 @@ func (m *Model) wayToExact(out Outcome) string {
 	if len(waiting) == 0 {
 		return ""
 	}
-	key := m.keyOrWord(keyaction.ExactReady)
+	key := m.KeyOf(keyaction.ExactReady)
 	if waiting[0] != m.situation().Node() {
 		return m.F("the Ready of %v still waits; select that node, and %s shows it", waiting[0], key)
 	}

@@ -347,8 +347,10 @@ func safety(f *frame.Frame) [][]paint.Piece {
 		return [][]paint.Piece{{paint.In(paint.Warn, in.T("! breach"))}}
 	case n == 0 && len(f.Breaches) > 0:
 		return [][]paint.Piece{{paint.In(paint.Warn, in.F("! breach of %v", f.Breaches[0].Obligation))}, {paint.In(paint.Warn, in.T("! breach"))}}
-	case n == 0 && (f.Recorded() || f.Kind() == view.SteppedProgram || f.HasOpenQuestion): // a question hides the warnings
+	case n == 0 && (f.Recorded() || f.Kind() == view.SteppedProgram):
 		return [][]paint.Piece{{paint.In(paint.Dim, in.T("no violation"))}}
+	case n == 0 && f.HasOpenQuestion: // a question hides the warnings, so green would promise too much
+		return [][]paint.Piece{{paint.In(paint.Dim, in.T("✓ safe"))}}
 	case n == 0:
 		return [][]paint.Piece{{paint.In(paint.Good, in.T("✓ safe"))}}
 	case n == 1:

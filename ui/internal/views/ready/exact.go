@@ -137,9 +137,6 @@ func ExactKeys(f *frame.Frame) []frame.Hint {
 		return frame.Hint{Key: f.Key(id.Name(), usual), Does: does, Action: id.Name()}
 	}
 	choose, shut := hint(keyaction.Down, "↓", f.T("field")), hint(keyaction.ExactReady, "i", f.Within("key", "close"))
-	if f.Lesson != nil { // its own key "i" comes first
-		shut.Key = f.Key(keyaction.Leave.Name(), "esc")
-	}
 	switch {
 	case f.Focus != frame.FieldsPane:
 		return []frame.Hint{hint(keyaction.NextPane, "w", f.Within("key", "next pane")), shut}
