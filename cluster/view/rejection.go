@@ -119,11 +119,11 @@ func (r *Rejection) Reason() *say.Text {
 // (stepLeader in raft.go, and Progress.MaybeDecrTo).
 func (s *Step) Backtrack(before *View) *say.Text {
 	m := s.Message
-	if m == nil || m.Type != raftpb.MsgAppResp || !m.Reject {
+	if m == nil || m.Type != raftpb.MsgAppResp || !m.Reject || m.Partial {
 		return nil
 	}
 	was, now := before.Node(m.To), s.View.Node(m.To)
-	if was == nil || now == nil || now.Unknown != 0 {
+	if was == nil || now == nil || now.Unknown.Has(FactProgress) || now.Unknown.Has(FactLog) {
 		return nil
 	}
 	old, next := was.ProgressOf(m.From), now.ProgressOf(m.From).Next

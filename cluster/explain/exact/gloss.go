@@ -61,7 +61,12 @@ func (r *Ready) glossHard(h raftpb.HardState) say.Sayer {
 }
 
 func (r *Ready) glossMustSync() say.Sayer {
+	awaitsWrite := func(m message) bool { return m.Type == msgStorageAppend && len(m.Responses) > 0 }
 	switch {
+	case !r.values.MustSync && slices.ContainsFunc(r.values.Messages, awaitsWrite): // see Config.AsyncStorageWrites
+		return say.Word("but Responses need an fsync")
+	case !r.values.MustSync && r.inSteps.Async && r.unknown[view.PartMessages]:
+		return say.Word("Responses can need an fsync")
 	case !r.values.MustSync:
 		return say.Word("raft asks for no fsync")
 	case len(r.values.Entries) > 0:
@@ -209,6 +214,9 @@ func glossAppResp(m *message) (g glosses) {
 	case m.Reject:
 		g.logTerm, g.index = say.Word("the term at RejectHint"), say.Word("Index of the refused MsgApp")
 		g.reject, g.hint = glossRejection(m.inSteps.Rejection), say.New("logs may match up to %d/%d", m.LogTerm, m.RejectHint)
+		if m.RejectHint == m.Index { // that entry has just failed to match
+			g.hint = say.New("any match is before %d/%d", m.LogTerm, m.RejectHint)
+		}
 	case m.Index == 0:
 		g.index, g.reject = say.Word("it acknowledges no entry"), say.Word("no rejection, so no hint")
 	default:

@@ -3,7 +3,10 @@ package exact
 import (
 	"fmt"
 	"reflect"
+	"slices"
 	"strings"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/view"
 	"raftviz/kv"
@@ -12,7 +15,7 @@ import (
 // This file writes a Ready as Go.
 
 // Literal returns the Ready as a Go expression for the node's version of raft. Like any literal, it leaves out the fields
-// that are zero. A comment marks each value that is unknown.
+// that are zero, unless raft points at that zero. A comment marks each value that is unknown.
 func (r *Ready) Literal() string {
 	l := &literal{Ready: r}
 	module := "go.etcd.io/raft/v3"
@@ -121,7 +124,7 @@ func (l *literal) writeFields(v reflect.Value, depth int) {
 	l.WriteString("{")
 	for field, value := range v.Fields() {
 		isUnknown := isReady && l.unknown[view.ReadyPart(field.Name)]
-		if !field.IsExported() || isZero(value) && !isUnknown {
+		if !field.IsExported() || isZero(value) && !isUnknown && !l.pointsAtZero(v, field.Name) {
 			continue
 		}
 		if !isReady {
@@ -146,6 +149,34 @@ func (l *literal) writeFields(v reflect.Value, depth int) {
 		l.startLine(depth)
 	}
 	l.WriteString("}")
+}
+
+// alwaysSet has the fields that raft 3.7 sets in each message of a type, also to zero.
+var alwaysSet = map[messageType][]string{
+	messageType(raftpb.MsgApp):       {"LogTerm", "Index", "Commit"},
+	messageType(raftpb.MsgVote):      {"LogTerm", "Index"},
+	messageType(raftpb.MsgPreVote):   {"LogTerm", "Index"},
+	messageType(raftpb.MsgHeartbeat): {"Commit"},
+}
+
+// pointsAtZero reports whether raft has a pointer in the field of a struct, even if its value is zero.
+func (l *literal) pointsAtZero(in reflect.Value, field string) bool {
+	if !l.hasPointers(typeName(in.Type())) {
+		return false
+	}
+	m, isMessage := in.Interface().(message)
+	set := alwaysSet[m.Type]
+	switch {
+	case !isMessage:
+		return in.Type() == reflect.TypeFor[raftpb.HardState]()
+	case m.isPartial():
+		return false
+	case m.Type == messageType(raftpb.MsgAppResp) && m.Reject:
+		set = []string{"LogTerm", "Index", "RejectHint"}
+	case m.Type == msgStorageAppend && m.Term != 0:
+		set = []string{"Vote", "Commit"}
+	}
+	return slices.Contains(set, field)
 }
 
 func (l *literal) startLine(depth int) { l.WriteString("\n" + strings.Repeat("\t", depth)) }

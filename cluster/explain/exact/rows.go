@@ -256,7 +256,7 @@ func (b *builder) addEntries(in Row, name string, entries, inSteps []raftpb.Entr
 	})
 }
 
-// decodeChange returns the fields of the ConfChange in an entry, nil if it has none.
+// decodeChange returns the fields of the ConfChange in an entry, within braces. It returns nil if it has none.
 func (b *builder) decodeChange(e *raftpb.Entry) (fields []Field) {
 	if e.Type == raftpb.EntryNormal || len(e.Data) == 0 || kv.StandInText(e.Data) != "" {
 		return nil
@@ -265,23 +265,28 @@ func (b *builder) decodeChange(e *raftpb.Entry) (fields []Field) {
 	if err != nil {
 		return nil
 	}
-	v1, isV1 := cc.AsV1()
-	v2, nodeID := cc.AsV2(), "NodeID"
+	nodeID, id := "NodeID", "ID"
 	if b.node.Raft == view.Raft37 {
-		nodeID = "NodeId"
+		nodeID, id = "NodeId", "Id"
+	}
+	v1, isV1 := cc.AsV1()
+	v2 := cc.AsV2()
+	for _, c := range v2.Changes {
+		fields = append(fields, Field{Value: fmt.Sprintf("{Type:%v %s:%d", c.Type, nodeID, c.NodeID), Term: "ConfChange"})
+		if !isV1 {
+			fields[len(fields)-1].Value += "}"
+		}
 	}
 	if !isV1 {
-		fields = append(fields, value("Transition", v2.Transition).as(v2.Transition.String(), ""))
-	}
-	for _, c := range v2.Changes {
-		fields = append(fields, Field{Value: fmt.Sprintf("{Type:%v %s:%d}", c.Type, nodeID, c.NodeID), Term: "ConfChange"})
+		fields = slices.Insert(fields, 0, Field{Value: "{Transition:" + v2.Transition.String(), Term: v2.Transition.String()})
 	}
 	if len(v2.Context) > 0 {
 		fields = append(fields, bytesField("Context", v2.Context))
 	}
 	if v1.ID != 0 {
-		fields = append(fields, value("ID", v1.ID))
+		fields = append(fields, value(id, v1.ID))
 	}
+	fields[len(fields)-1].Value += "}"
 	return fields
 }
 
@@ -294,7 +299,11 @@ func (b *builder) addSnapshot(in Row, s *raftpb.Snapshot) {
 	}
 	b.add(in, b.glossStore(data), data)
 	in.Label = "Metadata"
-	b.add(in, say.New("replaces the log up to %d/%d", m.Term, m.Index),
+	gloss := say.New("covers the log up to %d/%d", m.Term, m.Index)
+	if in.Message == nil { // raft has accepted it
+		gloss = say.New("%d/%d replaces the whole log", m.Term, m.Index)
+	}
+	b.add(in, gloss,
 		value("Index", m.Index).as("Compacted", "lastIncludedIndex"), value("Term", m.Term).as("Term", "lastIncludedTerm"))
 	in.Label, in.Depth = "ConfState", in.Depth+1
 	if isUnknown {

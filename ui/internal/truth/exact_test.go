@@ -123,8 +123,10 @@ func exactStateChecks() checks {
 		}),
 		"votes for %v": ofGloss(func(s *statement, g glossed) bool { return g.now.Vote == s.nodeID(0) }),
 
-		"raft asks for no fsync": ofGloss(func(_ *statement, g glossed) bool { return !g.rd.MustSync }),
-		"because of the Entries": ofGloss(func(_ *statement, g glossed) bool { return g.rd.MustSync && len(g.rd.Entries) > 0 }),
+		"raft asks for no fsync":      ofGloss(func(_ *statement, g glossed) bool { return !g.rd.MustSync && !hasResponses(g.rd) }),
+		"but Responses need an fsync": ofGloss(func(_ *statement, g glossed) bool { return !g.rd.MustSync && hasResponses(g.rd) }),
+		"Responses can need an fsync": ofGloss(func(_ *statement, g glossed) bool { return !g.rd.MustSync && g.rd.Async }),
+		"because of the Entries":      ofGloss(func(_ *statement, g glossed) bool { return g.rd.MustSync && len(g.rd.Entries) > 0 }),
 		"because of Term or Vote": ofGloss(func(s *statement, g glossed) bool {
 			was := g.previous(s)
 			return was.Term != g.now.Term || was.Vote != g.now.Vote || g.lacksAdvance(s)
@@ -214,8 +216,11 @@ func exactSnapshotChecks() checks {
 		"no joint configuration": ofConfig(false, isAnyConfig), "only used while joint": ofConfig(false, isAnyConfig), "joint: the old voters": ofConfig(true, isAnyConfig),
 		"raft proposes to leave it": ofConfig(true, func(c *view.Config) bool { return c.AutoLeave }),
 		"the program must leave it": ofConfig(true, func(c *view.Config) bool { return !c.AutoLeave }),
-		"replaces the log up to %d/%d": ofGloss(func(s *statement, g glossed) bool {
-			return g.snapshotOfRow().Term == s.number(0) && g.snapshotOfRow().Index == s.number(1) && (g.m != nil || g.now.Commit >= s.number(1))
+		"covers the log up to %d/%d": ofGloss(func(s *statement, g glossed) bool {
+			return g.snapshotOfRow().Term == s.number(0) && g.snapshotOfRow().Index == s.number(1) && g.m != nil
+		}),
+		"%d/%d replaces the whole log": ofGloss(func(s *statement, g glossed) bool {
+			return g.snapshotOfRow().Term == s.number(0) && g.snapshotOfRow().Index == s.number(1) && g.m == nil && g.now.Commit >= s.number(1)
 		}),
 		"the members at index %d":   ofGloss(func(s *statement, g glossed) bool { return g.snapshotOfRow().Index == s.number(0) }),
 		"Storage has given no data": ofGloss(func(_ *statement, g glossed) bool { return len(g.snapshotOfRow().Data) == 0 }),
@@ -332,9 +337,17 @@ func exactAnswerChecks() checks {
 			return was.Log.Term(m.RejectHint) == m.LogTerm
 		}),
 		"logs may match up to %d/%d": ofRefusal(func(s *statement, r *view.Message, was *view.Node) bool {
-			return s.number(1) <= r.Index && was.Log.Term(s.number(1)) == s.number(0)
+			return s.number(1) < r.Index && was.Log.Term(s.number(1)) == s.number(0)
+		}),
+		"any match is before %d/%d": ofRefusal(func(s *statement, r *view.Message, was *view.Node) bool {
+			return s.number(1) == r.Index && was.Log.Term(r.Index) == s.number(0) && r.LogTerm != s.number(0)
 		}),
 	}
+}
+
+// hasResponses reports whether the append thread must deliver something after it has saved a Ready.
+func hasResponses(rd *view.Ready) bool {
+	return rd.Async && rd.Append != nil && (len(rd.Append.Responses) > 0 || rd.Append.Stable != nil)
 }
 
 func exactThreadChecks() checks {
