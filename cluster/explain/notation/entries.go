@@ -169,6 +169,11 @@ func (s *summary) withOnlyChanges() ladder {
 		if newest.first != s.at(0) || newest.last != s.at(s.len()-1) {
 			rest = cutSign
 		}
+		for _, form := range s.withOtherKinds(newest) {
+			if !yield(form) {
+				return
+			}
+		}
 		if !yield(join(" ", s.writeChange(newest, true), rest)) || newest.addsFirstMembers() {
 			return
 		}
@@ -177,6 +182,30 @@ func (s *summary) withOnlyChanges() ladder {
 		}
 		yield(join(" ", rare(anyChange), rest))
 	}
+}
+
+// withOtherKinds returns the forms that show that a list has more than membership changes: "x=1, add n4 …". A list from the
+// beginning of the log has its first position: "1/1 … add n4".
+func (s *summary) withOtherKinds(newest change) (forms []Text) {
+	first, last := s.at(0), s.at(s.len()-1)
+	isFromStart := first.Index == 1 && s.data+s.noOps > 0
+	add := func(named Text, namesLast, namesAll bool) {
+		if isFromStart {
+			named = join(" ", writeRange(positionOf(first), positionOf(first)), cutSign, named)
+		}
+		if !namesAll && !(isFromStart && namesLast) {
+			named = join(" ", named, cutSign)
+		}
+		forms = append(forms, named)
+	}
+	if len(s.newest) > 0 && len(s.news) == 1 && len(s.changes) <= maxNamed { // a put takes no room from a change
+		namesAll := s.data == 1 && s.noOps == 0 && len(s.merged) == 1
+		add(s.nameSome([]change{newest}, s.newest[:1]), newest.last == last || s.newest[0] == s.len()-1, namesAll)
+	}
+	if isFromStart {
+		add(s.writeChange(newest, true), newest.last == last, false)
+	}
+	return forms
 }
 
 // withNone returns the forms that name no entry. A single entry keeps its position at any width.

@@ -115,6 +115,12 @@ func (m move) hasReport(kind view.EventKind) bool {
 	return slices.ContainsFunc(m.step.Events, func(e view.Event) bool { return e.Kind == kind && e.Node == m.now.ID && e.Peer == m.new.ID })
 }
 
+// isUnanswered reports whether a later progress still waits for the answer that the move has asked for. An acknowledgement
+// raises match, and a rejection lowers next. It is finding.lasts for each text about such a wait.
+func (m move) isUnanswered(p view.Progress) bool {
+	return p.State == m.new.State && p.Match == m.new.Match && p.Next >= m.new.Next
+}
+
 // explain returns the reason for the move. Its text is nil if the step has only streamed entries, or has done nothing.
 func (m move) explain() finding {
 	switch {
@@ -165,10 +171,10 @@ func (m move) explainProbe() finding {
 	case !m.queues(raftpb.MsgApp):
 		return finding{}
 	}
-	x := finding{rank: probeRank, explainsMessage: true}
+	x := finding{rank: probeRank, explainsMessage: true, lasts: m.isUnanswered}
 	switch backtrack := m.step.Backtrack(&m.h.Step(m.step.Step - 1).View); {
 	case backtrack != nil:
-		x.text, x.rank = backtrack, backtrackRank
+		x.text, x.rank, x.lasts = backtrack, backtrackRank, nil
 	case m.new.Paused: // raft pauses only after a probe with entries
 		x.text = say.New("%v has queued a probe for %s: one MsgApp from index %d on, filled up to MaxSizePerMsg. raft sends more only after an answer.", leader, peer, m.new.Next)
 	default:
@@ -228,7 +234,7 @@ func (m move) explainHeartbeat(hasEntries bool) finding {
 	case !hasEntries:
 		x.text = say.New("%v still lacks the answer of %s for index %d, so it has queued an empty MsgApp to ask again.",
 			leader, peer, m.now.Log.Last())
-		x.rank, x.isUrgent = probeRank, false
+		x.rank, x.isUrgent, x.lasts = probeRank, false, m.isUnanswered
 	}
 	return x
 }

@@ -61,12 +61,14 @@ func sayInTitle(h *history.Kept, p *Part) say.Sayer {
 	switch m, s := inputOf(h, p).message, h.Step(p.Step); {
 	case m != nil:
 		return say.New("%v from %v", m.Type, m.From)
+	case inputOf(h, p).entry != nil:
+		return say.New("%s()", "ApplyConfChange")
 	case p.Call.Method != raftcalls.Step:
 		return sayCall(h, p)
 	case p.Call.Type != raftpb.MsgProp && p.Call.Type != raftpb.MsgReadIndex:
 		return say.New("call of %s", "Step("+p.Call.Type.String()+")")
 	case s.Kind == view.KindMember:
-		return say.New("call of %s", "ProposeConfChange")
+		return say.New("%s()", "ProposeConfChange")
 	}
 	switch requests := subjectsOf[*view.Request](h.Step(p.Step), view.Proposed); {
 	case len(requests) == 1:

@@ -171,6 +171,9 @@ func (q *question) whyNoResponse(n *view.Node, index uint64) *say.Text {
 func (q *question) whyNoEntry(n *view.Node, p view.Progress, index uint64) *say.Text {
 	l := q.leader
 	carries := func(m *view.Message) bool { return m.To == n.ID && nodefacts.Carries(m, l, index) }
+	rejects := func(m *view.Message) bool {
+		return m.Type == raftpb.MsgAppResp && m.Reject && m.From == n.ID && m.To == l.ID && m.Term == l.Term
+	}
 	return cmp.Or(
 		q.inFlight(carries, say.New(" with the entry")),
 		q.cutOff(l.ID, n.ID),
@@ -178,6 +181,8 @@ func (q *question) whyNoEntry(n *view.Node, p view.Progress, index uint64) *say.
 		q.unsent(l, say.New("the MsgApp"), carries),
 		inWaitingReady(l, n.ID, raftpb.MsgApp),
 		q.waitsForReport(n.ID),
+		q.inFlight(rejects, say.New(" with its rejection of a MsgApp")),
+		q.unsent(n, say.New("its rejection of a MsgApp"), rejects),
 		q.pause(p),
 		q.unsentLeave(p),
 		q.unfinishedReady(l),

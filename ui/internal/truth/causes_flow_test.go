@@ -9,6 +9,7 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
+	"raftviz/ui/internal/caption/ticksummary"
 )
 
 // This file checks why a leader sends what it sends. The sentences read the calls and the changes of a progress, so the checks
@@ -30,6 +31,9 @@ func askForReasons(m *moment) {
 	}
 	for at := m.at; at > max(m.at-10*recentSteps, 0) && !m.mayDrop(); at-- {
 		ask(at, 1)
+		if tick := ticksummary.At(m.lab.Kept(), at); at == m.at && tick != nil && tick.Phase == ticksummary.Ended {
+			ask(at, at-tick.Before.Step)
+		}
 		if at%recentSteps == 0 {
 			ask(at, 3*recentSteps)
 		}
@@ -96,6 +100,17 @@ func (s *statement) fillsWindow(p *view.Progress) bool {
 	return p.State == view.StateReplicate && (int(p.Inflight) == limits.Inflight || limits.InflightBytes > 0 && p.Paused)
 }
 
+// stillWaits reports whether the leader has got no acknowledgement of a new index from the peer since the step. The reasons of one
+// call are about its own step.
+func (s *statement) stillWaits(f flowStep) bool {
+	_, isOfWay := s.more.(reasonsAfter)
+	return !isOfWay || !s.anyStep(f.View.Step+1, s.at, func(step *view.Step) bool {
+		m := step.Message
+		isAnswer := step.Kind == view.KindDeliver && m.Type == raftpb.MsgAppResp && m.From == f.peer && m.To == f.now.ID && m.Term == f.now.Term
+		return isAnswer && !m.Reject && m.Index > f.old.Match
+	})
+}
+
 func isAnyMessage(*view.Message) bool { return true }
 
 func isEmptyAppend(m *view.Message) bool { return len(m.Entries) == 0 }
@@ -126,14 +141,14 @@ func windowReasonChecks() checks {
 		"%v still lacks the answer of %s for index %d, so it has queued an empty MsgApp to ask again.": ofFlow(0, 1,
 			func(s *statement, f flowStep) bool {
 				isMissing := s.acknowledgedBy(f.calledIn, f.peer) < s.number(2) && s.number(2) == f.was.Log.Last()
-				return f.delivers(raftpb.MsgHeartbeatResp) && isMissing && s.hasQueued(f, raftpb.MsgApp, isEmptyAppend)
+				return f.delivers(raftpb.MsgHeartbeatResp) && isMissing && s.stillWaits(f) && s.hasQueued(f, raftpb.MsgApp, isEmptyAppend)
 			}),
 	}
 }
 
 func probeReasonChecks() checks {
 	probes := func(s *statement, f flowStep, matches func(*view.Message) bool) bool {
-		return progressOf(f.now, f.peer).State == view.StateProbe && s.hasQueued(f, raftpb.MsgApp, matches)
+		return progressOf(f.now, f.peer).State == view.StateProbe && s.stillWaits(f) && s.hasQueued(f, raftpb.MsgApp, matches)
 	}
 	return checks{
 		"%v has queued a probe for %s: one MsgApp from index %d on, filled up to MaxSizePerMsg. raft sends more only after an answer.": ofFlow(0, 1,

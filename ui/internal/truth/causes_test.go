@@ -179,6 +179,7 @@ func causeCallChecks() checks {
 		"a leadership transfer": occasionOf("TransferLeader"), "a request to forget the leader": occasionOf("ForgetLeader"),
 
 		"call of %s":           ofCall(func(s *statement, c calledIn) bool { return c.allowsCall(s.text(0)) }),
+		"%s()":                 ofCall(func(s *statement, c calledIn) bool { return c.allowsCall(s.text(0)) }),
 		"call of Step with %v": ofCall(func(s *statement, c calledIn) bool { return c.allowsCall("Step(" + s.text(0) + ")") }),
 		"%v for %s": ofCall(func(s *statement, c calledIn) bool {
 			return c.Kind == view.KindRequest && hasEvent(c.Step, func(e *view.Event) bool {

@@ -154,7 +154,7 @@ func (g *generator) cluster(seed int) string {
 	nodes := pick(g, 1, 2, 2, 3, 3, 3, 3, 3, 4, 4, 5, 5, 6, 7)
 	checkQuorum := g.IntN(3) == 0
 	text := fmt.Sprintf("cluster nodes=%d seed=%d election=%d heartbeat=%d prevote=%v checkquorum=%v snapshot=%d catchup=%d delay=%d",
-		nodes, seed, pick(g, 10, 10, 6), pick(g, 1, 1, 2, 3), g.IntN(3) == 0, checkQuorum, pick(g, 20, 20, 3, 6), pick(g, 0, 1, 5), pick(g, 0, 0, 0, 1))
+		nodes, seed, pick(g, 10, 10, 6), pick(g, 1, 1, 2, 3), g.IntN(3) == 0, checkQuorum, pick(g, 20, 20, 3, 6), pick(g, 0, 1, 5), pick(g, 0, 0, 2, 1))
 	for _, setting := range []string{"msgsize=0", "inflight=1", "uncommitted=100", "linger=15"} {
 		if g.IntN(8) == 0 {
 			text += " " + setting

@@ -198,6 +198,13 @@ func narratorPutChecks() checks {
 			return committed(s) && every(append(s.answerersOf(s.node(1)), s.node(1)), func(n *view.Node) bool { return appliedEntry(n, s.narratedPut(0)) })
 		}),
 		"%s is committed: a majority has saved it. %v has applied it. The others apply it when they learn that it is committed.": fact(func(s *statement) bool {
+			l, e := s.node(1), s.narratedPut(0)
+			awaitsCommit := func(n *view.Node) bool {
+				return n == l || !n.Up || n.Log.Term(e.Index) == e.Term && n.Applied < e.Index
+			}
+			return committed(s) && s.majoritySaved(l, e) && appliedEntry(l, e) && every(s.v.Nodes, awaitsCommit)
+		}),
+		"%s is committed: a majority has saved it. %v has applied it.": fact(func(s *statement) bool {
 			return committed(s) && s.majoritySaved(s.node(1), s.narratedPut(0)) && appliedEntry(s.node(1), s.narratedPut(0))
 		}),
 		"%s is committed, and %v has applied it.":         fact(func(s *statement) bool { return committed(s) && appliedEntry(s.node(1), s.narratedPut(0)) }),
@@ -263,6 +270,9 @@ func narratorPendingPutChecks() checks {
 		"%v has received %s. It must save it before it answers.":     namesFollowers(0, 1, mustSave),
 		"%s have received %s. They must save it before they answer.": namesFollowers(0, 1, mustSave),
 		"%s is not committed yet: the answer of %s is on its way to the leader.": namesFollowers(1, 0, func(s *statement, n *view.Node, e *raftpb.Entry) bool {
+			return len(s.nodeIDs(1)) == 1 && savedEntry(n, e) && s.answerFlies(n, e) && !s.answerHasArrived(n, e)
+		}),
+		"%s is not committed yet: the answers of %s are on their way to the leader.": namesFollowers(1, 0, func(s *statement, n *view.Node, e *raftpb.Entry) bool {
 			return savedEntry(n, e) && s.answerFlies(n, e) && !s.answerHasArrived(n, e)
 		}),
 		"%s is not committed yet: the leader has an answer only from %s.": namesFollowers(1, 0, (*statement).answerHasArrived),

@@ -100,6 +100,9 @@ func findEntriesFault(text string, entries, replaced []raftpb.Entry) string {
 		return faultUnless(!hasChange, "a membership change is left out")
 	}
 	text, isCut = strings.CutSuffix(text, " …")
+	if rest, isFromStart := strings.CutPrefix(text, rangeOfEntries(entries[:1])+" … "); isFromStart {
+		text, isCut = rest, true
+	}
 	left, fault := findItemsFault(text, entries)
 	return cmp.Or(fault, faultUnless(isCut == (len(left) > 0 || replaced != nil), "only a list that lacks something has a cut sign"))
 }

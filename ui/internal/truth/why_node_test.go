@@ -226,6 +226,8 @@ func hasContent(m *view.Message, words string) bool {
 	switch {
 	case strings.HasSuffix(words, "acknowledgement"):
 		return m.Type == raftpb.MsgAppResp && !m.Reject
+	case strings.HasSuffix(words, "rejection of a MsgApp"):
+		return m.Type == raftpb.MsgAppResp && m.Reject
 	case strings.HasSuffix(words, "the entry"), words == "the MsgApp":
 		return len(m.Entries) > 0 || m.Snapshot != nil
 	case strings.HasSuffix(words, "commit index"):

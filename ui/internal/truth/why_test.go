@@ -200,6 +200,7 @@ func whyCommonChecks() checks {
 		// The checks of the texts around these use them.
 		wording("%s", "%s; %s", "  %v  %s", "%v %s", " and ", " or ", ", ", "; ", "%s, paused", "follower", "learner", "committed", "not committed",
 			"entry %d, compacted", "it was dropped", " of the incoming configuration", " of the outgoing configuration",
+			" with its rejection of a MsgApp", "its rejection of a MsgApp",
 			" with its acknowledgement", " with the commit index", " with the entry", "its acknowledgement", "its answer", "the MsgApp",
 			"the request", "the message with the commit index", "in CommittedEntries of Ready #%d", "in snapshot %d/%d of Ready #%d",
 			"the next stage is %v", "this stage is next"),

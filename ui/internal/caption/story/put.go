@@ -133,6 +133,8 @@ func (t *teller) answers(what string, index uint64) *say.Text {
 		return say.New("%v has received %s. It must save it before it answers.", unsaved[0], what)
 	case len(unsaved) > 1:
 		return say.New("%s have received %s. They must save it before they answer.", list(unsaved), what)
+	case len(sent) > 1:
+		return say.New("%s is not committed yet: the answers of %s are on their way to the leader.", what, list(sent))
 	case sent != nil:
 		return say.New("%s is not committed yet: the answer of %s is on its way to the leader.", what, list(sent))
 	case arrived != nil && t.lead.Commit < index:
@@ -161,7 +163,10 @@ func (t *teller) application(o *summary.Operation, index uint64) *say.Text {
 	what, lead := written(o), t.lead
 	usual := t.foreseeable && t.savedByMajority(index)
 	has204 := o.NoWait || t.past.HasLate204(o.Request, t.at)
+	isElsewhere := func(n *view.Node) bool { return n != lead && n.Up && (n.Applied >= index || !t.has(n, index)) }
 	switch {
+	case lead.Applied >= index && usual && t.first(isElsewhere) != nil:
+		return say.New("%s is committed: a majority has saved it. %v has applied it.", what, lead.ID)
 	case lead.Applied >= index && usual:
 		return say.New("%s is committed: a majority has saved it. %v has applied it. The others apply it when they learn that it is committed.", what, lead.ID)
 	case lead.Applied >= index:
