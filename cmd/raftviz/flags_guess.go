@@ -30,7 +30,7 @@ type guessedUse struct {
 var guessedUses = []guessedUse{
 	{"start tui ui gui lab sim simulate simulator sandbox playground interactive cluster play visualize", "raftviz without arguments opens the screen with a cluster"},
 	{"demo demos example examples scenario scenarios", "raftviz without arguments offers examples, and raftviz walk has the lessons"},
-	{"step steps stepping tick ticks manual pause paused debug", "raftviz --nodes 3 opens a paused cluster; there, . runs one tick, and ) goes to the next Ready"},
+	{"step steps stepping tick ticks manual pause paused debug", "start raftviz, and choose \"Tick by tick\"; there, . runs one tick, and ) goes to the next Ready"},
 	{"speed fast slow autoplay interval", "on the screen, P plays, and + and - change the speed"},
 	{"present presentation presenter slides lecture projector", "raftviz walk --present NAME presents a lesson, and raftviz walk lists them"},
 	{"quiz practice practise predict", "raftviz walk practice asks you to predict the next Ready"},

@@ -64,10 +64,8 @@ func newWalk(in lang.Language) *cobra.Command {
 			case w.notes:
 				endsItself.Store(true)
 				return screen.RunNotes(c.Context(), lessons.PresentationFile(), w.Appearance)
-			case len(args) == 0 && w.present:
-				return say.Errorf("walk: --present needs a lesson: raftviz walk --present NAME|FILE|DIR; \"raftviz walk\" lists the course")
 			case len(args) == 0 && screen.CheckTerminal(screen.InsteadOfLab) == nil:
-				return runScreen(c.Context(), screen.Options{Course: true, Appearance: w.Appearance})
+				return runScreen(c.Context(), screen.Options{Course: true, Presents: w.present, Appearance: w.Appearance})
 			case len(args) == 0:
 				return listLessons(w.Language)
 			case args[0] == "-":

@@ -59,6 +59,16 @@ func TestTheListShowsTheNameAndTheNeedsOfEachLesson(t *testing.T) {
 	openList(t, 60).Shows("five-minutes · 5 minutes")
 }
 
+func TestTheListForAPresenterPresentsTheChosenLesson(t *testing.T) {
+	for _, presents := range []bool{false, true} {
+		t.Setenv("XDG_STATE_HOME", t.TempDir())
+		s := screentest.Open(t, 80, 24, screen.Options{Course: true, Presents: presents, Lessons: Course()}.Probe)
+		if s.Press("enter"); (walkOf(s.M).Presents != nil) != presents {
+			t.Errorf("with Presents %t, the lesson has the presentation %v", presents, walkOf(s.M).Presents)
+		}
+	}
+}
+
 func TestTheFirstRowOfTheListLeadsToThePractice(t *testing.T) {
 	s := openList(t, 80)
 	s.Shows("Practice: predict the next Ready …")

@@ -27,7 +27,7 @@ func TestTheCaptionSaysWhyTheLeaderSendsWhatItSends(t *testing.T) {
 		{window, ")", "(b=1) to its log. The window of n3 for n1 is full"},
 		{window, "S", "The window of n3 for n1 is full"},
 		{window + ";settle;put c 1;settle;mend 1->3", ".", "a heartbeat's answer frees"},
-		{led + "cut 1->3;put a 1;settle;mend 1->3", ".", "an empty MsgApp to ask again"},
+		{led + "cut 1->3;put a 1;settle;mend 1->3;link 3->1 delay=2", ". . .", "an empty MsgApp to ask again"},
 		{led + "crash 1;put x 1", "s s s", "ReportUnreachable has told n3 of a failed send to n1"},
 		{led + "crash 1;put x 1", ") )", "answers. ReportUnreachable has told n3"},
 		{"msgsize=120" + led + "crash 1;put a 1;put b 1;put c 1;settle;restart 1;next 2", ")", "a probe for n1: one MsgApp from index 5 on"},

@@ -69,12 +69,12 @@ func closeHome(m *Model) {
 	}
 }
 
-// homeItems returns the menu, which has at most seven items. The first four keep their rows. The fifth is the last of
+// homeItems returns the menu, which has at most eight items. The first five keep their rows. The sixth is the last of
 // otherHomeItems, and the rest of those follows the examples in their menu. The last two lead to curl and to raftexample.
 func homeItems(m *Model) []Item {
-	byHand := Item{Does: m.T("Step by hand"), Line: m.T("debug it tick by tick, or Ready by Ready"), Act: func(m *Model) { m.Open(Options{told: true}) }}
+	byHand := Item{Does: m.T("Step by hand"), Line: m.T("debug it Ready by Ready, or stage by stage"), Act: func(m *Model) { m.Open(Options{told: true}) }}
 	switch own := ownCluster(m); {
-	case own == nil:
+	case own == nil, own.state.Settings.Delay > 0 && own.trace.newest() == 0:
 	case own.trace.newest() == 0:
 		byHand.Act = returnTo(own)
 	default:
@@ -93,6 +93,7 @@ func homeItems(m *Model) []Item {
 		{Does: m.T("Explore a cluster"), Line: m.T("see an election, then put keys and crash nodes"), Act: showExample("election")},
 		{Does: m.T("Classroom walkthrough"), Line: cmp.Or(m.home.lessons, m.T("lessons, with questions and tasks")), Act: (*Model).OpenCourse},
 		byHand,
+		{Does: m.T("Tick by tick"), Line: m.T("debug it with messages that take one tick"), Act: func(m *Model) { m.Open(Options{told: true, byTicks: true}) }},
 		more,
 	}, others[hidden:], curlItems(m), raftexampleItems(m))
 }

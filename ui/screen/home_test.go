@@ -39,10 +39,10 @@ func TestHomeScreen(t *testing.T) {
 	}
 }
 
-func TestTheHomeScreenOffersAtMostSixThings(t *testing.T) {
+func TestTheHomeScreenOffersAtMostSevenThings(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	for _, keys := range [][]string{nil, {"esc", "T", "H"}, {":examples put", "enter", "H"}} {
-		if p.Press(keys...); len(p.M.Frame().Home.Menu) != 6 {
+		if p.Press(keys...); len(p.M.Frame().Home.Menu) != 7 {
 			t.Errorf("after %q, the home screen offers %+v", keys, p.M.Frame().Home.Menu)
 		}
 	}
@@ -447,7 +447,7 @@ func TestStepByHandStartsANewCluster(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	p.Press("enter")
 	p.PlayToTheEnd()
-	p.Press("H", "up", "up", "enter")
+	p.Press("H", "up", "up", "up", "enter")
 	p.Shows("step 0", "Press ) for the")
 }
 
@@ -478,7 +478,7 @@ func TestStepByHandKeepsTheOldClusterBelowTheNewOne(t *testing.T) {
 	p.Press("down", "down", "enter", strings.Repeat(")", 14), "c")
 	old, at := p.M, p.M.at
 	for range 2 { // the second time, the cluster is still new
-		p.Press("H", "up", "up", "enter")
+		p.Press("H", "up", "up", "up", "enter")
 		if p.showsNewest(0); len(p.All()) != 2 {
 			t.Fatalf("%d screens are open, want the old cluster and the new one", len(p.All()))
 		}

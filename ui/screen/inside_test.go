@@ -86,7 +86,7 @@ func TestTheCallsOfAStepMoveOneAfterAnother(t *testing.T) {
 
 func TestTheHomeScreenPlaysRaftexample(t *testing.T) {
 	p := openAtHome(t, 80, 24)
-	p.Press("down", "down", "down", "enter", "up", "up", "up", "up", "enter")
+	p.Press("down", "down", "down", "down", "enter", "up", "up", "up", "up", "enter")
 	p.Shows("raftexample on n1 (etcd 3.6)", "Next come a PUT")
 	p.PlayToTheEnd()
 	p.M.play.Motion.Stop()
@@ -95,7 +95,7 @@ func TestTheHomeScreenPlaysRaftexample(t *testing.T) {
 
 func TestTheHomeScreenPlaysTheRaftexampleOf2020(t *testing.T) {
 	p := openAtHome(t, 80, 24)
-	p.Press("down", "down", "down", "enter", "up", "up", "up", "enter")
+	p.Press("down", "down", "down", "down", "enter", "up", "up", "up", "enter")
 	p.Shows("raftexample on n1 (2020)", "chan *string", "lastIndex")
 	p.PlayToTheEnd()
 	p.M.play.Motion.Stop()

@@ -171,6 +171,9 @@ func (b *binding) rank(m *Model) rank {
 	if isUrgentPlay && hasSteppedByHand(m) { // the key that goes back takes its place
 		return spare
 	}
+	if b.id == keyaction.Step && m.goesByTicks() && m.width < roomyLine && offersNextReady(m) { // the key that crashes must name its node
+		return spare
+	}
 	isUrgentRestart := b.id == keyaction.Restart && b.hint.rank == urgent
 	isNarrowClusterView := m.width < roomyLine && m.page == frame.ClusterPage
 	if isUrgentRestart && isNarrowClusterView && canStep(m) {
@@ -186,7 +189,7 @@ func (b *binding) rank(m *Model) rank {
 func stepsByHand(m *Model) bool { return m.mode.Traits().byHand && paused(m) }
 
 // offersTickBack reports whether the way back in the bottom line is a whole tick.
-func offersTickBack(m *Model) bool { return stepsByHand(m) && m.byTicks && offersNextReady(m) }
+func offersTickBack(m *Model) bool { return stepsByHand(m) && m.goesByTicks() && offersNextReady(m) }
 
 // offersStepBack reports whether the way back in the bottom line is one step.
 func offersStepBack(m *Model) bool { return (m.Past() || stepsByHand(m)) && !offersTickBack(m) }

@@ -74,7 +74,7 @@ func whyNotUp(m *Model) string {
 	if why := whyNotRunning(m); why != "" || m.node().Up {
 		return why
 	}
-	return m.F("%v is still starting; %s runs the next stage", m.selected, m.KeyOf(keyaction.Stage))
+	return m.F("%v is still starting; %s runs the next step", m.selected, m.KeyOf(keyaction.Step))
 }
 
 // whyNotRunning returns why the process of the selected node does not run, "" if it does. The node can be

@@ -40,6 +40,13 @@ func (m *Model) OpenLessonList(menu Menu, present map[int]Action) {
 	if !m.canPresent() {
 		present = nil
 	}
+	if m.presentsChoice {
+		items := slices.Clone(menu.Items(m))
+		for i, act := range present {
+			items[i].Act = act
+		}
+		menu.Items = func(*Model) []Item { return items }
+	}
 	m.overlay = &lessonList{menu, present}
 }
 

@@ -37,6 +37,8 @@ type narrator struct {
 	hints, proposals shownHints
 	// paused is set if the example waits until the user plays it.
 	paused bool
+	// byTicks is Options.byTicks.
+	byTicks bool
 	// question is the command "can" or "seeds" that the example offers, "" for none.
 	question string
 	// ends has the last step of each paragraph of the script. lab has these steps.
@@ -247,6 +249,8 @@ func (n *narrator) tell(m *Model, before int) {
 // story has ended.
 func (n *narrator) adviseAfterTick(m *Model, ended bool) string {
 	switch {
+	case n.Traits().byHand && m.shownTick().HasWholeElection():
+		return m.F("Press %s for its Readies.", m.KeyOf(keyaction.PreviousReady))
 	case m.Past():
 	case m.needsRestart() || m.needsHealing():
 		return m.F("There is no majority: %s.", m.howToGoOn(offer.Wait))
@@ -274,6 +278,11 @@ func (n *narrator) welcome(m *Model) {
 		return
 	}
 	n.hints.once(m.at, howToStep(m))
+	if n.byTicks {
+		m.ShowTicks(true)
+		m.explain(m.F("Nobody leads yet. Press %s for one tick: each timer counts up, and messages arrive. A message takes one tick.", m.KeyOf(keyaction.NextTick)))
+		return
+	}
 	nodes := m.view().Nodes
 	hasPast := func(n *view.Node) bool { return !m.view().IsBootstrapTerm(n.Term) || int(n.Log.Last()) != len(nodes) }
 	what := m.Plural(len(nodes), "One node has started, and the entry in its log adds it as a member.",
@@ -287,7 +296,7 @@ func (n *narrator) welcome(m *Model) {
 
 // keyToGoOn names the key that goes on in the user's size of step.
 func keyToGoOn(m *Model) string {
-	if m.byTicks {
+	if m.byTicks || m.goesByTicks() && m.state.Settings.Delay > 0 {
 		return tickAdvice(m)
 	}
 	return m.F("Press %s for the next Ready.", m.KeyOf(keyaction.NextReady))

@@ -131,7 +131,7 @@ func TestTheBottomLineOfStepByHandHasTheWayBack(t *testing.T) {
 	p.Press(")")
 	p.Shows("space step  ← back  p put  m members")
 	p.Press(".", ".", ".")
-	p.Shows(". tick  , back  ) next Ready  space step  p put  m members")
+	p.Shows(". tick  , back  ) next Ready  p put  m members  c crash n1")
 	tick := p.M.view().Tick
 	if p.Press(","); p.M.view().Tick != tick-1 {
 		t.Errorf("the key goes from tick %d to %d", tick, p.M.view().Tick)

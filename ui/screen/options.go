@@ -43,6 +43,8 @@ type Options struct {
 	paused bool
 	// told is set for a newcomer's lab: see narrator.guides.
 	told bool
+	// byTicks is set for a new lab in which a message takes one tick, instead of Seed and Nodes.
+	byTicks bool
 
 	// Session, Live or Recording is shown instead of a new lab. A later one of them replaces an earlier one.
 	Session   *session.Session
@@ -56,7 +58,8 @@ type Options struct {
 	// Home is set if the program begins with the home screen, unless the user has hidden that.
 	Home bool
 	// Course is set if the program begins with the list of lessons, above the home screen.
-	Course bool
+	// Presents is set if a lesson that the user chooses in that list is presented.
+	Course, Presents bool
 
 	// Role is the user's role, nil for LocalUser.
 	Role     Role
@@ -68,6 +71,9 @@ type Options struct {
 	Raft view.Versions
 	Appearance
 }
+
+// seedForTicks has only one candidate in the first election, and in the one after the crash of its winner.
+const seedForTicks = 11
 
 // keptSteps is the number of steps that a branch of the screen keeps in memory.
 const keptSteps = 1_000_000
@@ -96,6 +102,7 @@ func (o Options) Open() (*Model, error) {
 		openHome(m)
 		m.home.atStart, m.home.At = true, 0
 	}
+	m.presentsChoice = o.Presents
 	if o.Course {
 		m.OpenCourse()
 	}
@@ -167,7 +174,7 @@ func (o Options) lab() (*Model, error) {
 	lab := labMode{keepsFiles: o.DataDir != ""}
 	m.usePorts(ports)
 	m.saved, m.dataDir = savedSessionOf(s), o.DataDir
-	m.SwitchTo(cmp.Or[Mode](o.Mode, &narrator{labMode: lab, guides: o.told || o.example != nil, example: o.example, script: lines, paused: o.paused}))
+	m.SwitchTo(cmp.Or[Mode](o.Mode, &narrator{labMode: lab, guides: o.told || o.example != nil, example: o.example, script: lines, paused: o.paused, byTicks: o.byTicks}))
 	return m, nil
 }
 
@@ -199,6 +206,9 @@ func (o Options) lines(s *script.Script) ([]string, error) {
 		}
 	}
 	first := "cluster"
+	if o.byTicks {
+		first += fmt.Sprintf(" seed=%d delay=1", seedForTicks)
+	}
 	if o.Nodes != 0 {
 		first += fmt.Sprintf(" nodes=%d", o.Nodes)
 	}

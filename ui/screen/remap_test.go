@@ -71,6 +71,15 @@ func TestRemappedKeysAreShown(t *testing.T) {
 	}
 }
 
+func TestTheReplayGivesItsKeyToAUsersBinding(t *testing.T) {
+	for _, action := range []string{"exact-ready", "lesson-steps"} {
+		s := openLesson(t, 120, 40, screentest.SmallLesson)
+		if s.M.remap(map[string][]string{action: {"@"}}); len(s.M.named("lesson-replay").keys) > 0 {
+			t.Errorf("the replay keeps the key of %s", action)
+		}
+	}
+}
+
 func TestALessonShowsRemappedKeys(t *testing.T) {
 	s := openLesson(t, 120, 40, screentest.SmallLesson)
 	s.M.remap(map[string][]string{"lesson-answer-1": {"x"}, "lesson-answer-2": {"y", "f5"}, "dialog-copy": {"c", "f6"}})

@@ -90,8 +90,10 @@ func (v *viewer) follow(out Outcome) {
 	}
 	switch {
 	case v.chosen && out.Made() > 0:
-		v.asked = v.situation().AskedIn(out.First)
-	case !out.stepped, v.chosen:
+		v.asked = cmp.Or(v.situation().AskedIn(out.First), v.situation().BesideDownNode())
+	case !out.stepped:
+	case v.chosen:
+		v.asked = v.situation().BesideDownNode()
 	case out.Made() == 0:
 		v.selected = v.situation().AfterLook()
 	default:

@@ -151,6 +151,9 @@ func (s *selection) ShowTicks(on bool) {
 	}
 }
 
+// goesByTicks reports whether the user's size of step is a tick, also while a waiting Ready covers the timers.
+func (s *selection) goesByTicks() bool { return s.byTicks || s.resumesTicks }
+
 func (s *selection) hasFocusOnCode() bool {
 	return s.focus[s.page] == frame.SourcePane || s.focus[s.page] == frame.StagesPane
 }

@@ -42,7 +42,7 @@ func TestTheHomeScreenOffersARescuedSession(t *testing.T) {
 	writeRescued(t, "20000101-000000-1.raft", "cluster\n")
 	p := startAgain(t, Options{Home: true})
 	p.Shows("2 earlier sessions were not saved. Press u")
-	if menu := p.M.Frame().Home.Menu; len(menu) != 6 || menu[2].Does != "Step by hand" {
+	if menu := p.M.Frame().Home.Menu; len(menu) != 7 || menu[2].Does != "Step by hand" {
 		t.Errorf("the menu is %+v", menu)
 	}
 	p.Press("u")

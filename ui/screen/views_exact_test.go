@@ -245,18 +245,17 @@ const lessonWithReadies = "+++\ntitle = \"Readies\"\nlang = \"en\"\nminutes = 1\
 	"```question view=ready node=2\nWhat has its Ready?\n- an entry :: len(ready(2).entries) == 1\n- none :: len(ready(2).entries) == 0\n```\n\n" +
 	"```raft view=ready node=2\nready 1\ndeliver 1->2\n---\nstage 2\n```\n"
 
-func TestALessonKeepsItsKeyAndHasAWordForTheExactReady(t *testing.T) {
+func TestALessonHasTheSameKeyForTheExactReady(t *testing.T) {
 	t.Parallel()
 	s := openLesson(t, 80, 24, fmt.Sprintf(lessonWithReadies, "loop"))
-	s.Do("exact")
-	s.Shows("LogTerm:2 Index:4", "esc close")
+	s.Press("i")
+	s.Shows("LogTerm:2 Index:4", "i close")
 	s.Press("down", "enter")
 	s.Shows("═ SoftState of Ready #6")
-	s.Press("esc", "esc", "i")
-	s.Shows("replay")
+	s.Press("esc", "i")
 	s.Lacks("LogTerm")
 	s.Press("?")
-	s.Shows(") ( :exact Ready: next, back, exact")
+	s.Shows(") ( i ", "Ready: next, back, exact")
 }
 
 func TestEndGoesToTheNewestStepUnlessAFieldIsSelected(t *testing.T) {

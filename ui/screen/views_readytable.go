@@ -59,7 +59,7 @@ func isInTable(m *Model) bool { return m.isTable(m.pane()) }
 // ranksInTable has the keys whose place in the bottom line changes while the table has the focus.
 var ranksInTable = map[keyaction.ID]rank{
 	keyaction.NextTick: urgent, keyaction.Filter: front, keyaction.Newest: front, keyaction.Play: usual,
-	keyaction.Stage: spare, keyaction.Ready: spare, keyaction.Follow: spare, keyaction.Back: spare, keyaction.FirstStep: spare,
+	keyaction.Follow: spare, keyaction.Back: spare, keyaction.FirstStep: spare,
 }
 
 // jumpInTable goes to the first row (end is 0) or the last one (end is 1). Without a filter, the end is the newest step, so

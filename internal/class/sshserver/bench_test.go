@@ -107,7 +107,7 @@ func BenchmarkFollowersWhileAStepPlays(b *testing.B) {
 		if round == 0 {
 			p.press(" ")
 		}
-		p.press("i")
+		p.press("@")
 		time.Sleep(time.Second + time.Duration(round%10)*100*time.Millisecond)
 	})
 	p.press("P")

@@ -117,11 +117,12 @@ func TestAPinnedNodeSaysSoOnItsFrame(t *testing.T) {
 }
 
 func TestTheReadyOfAnotherNodeNamesNoKeyThatActsOnTheSelectedOne(t *testing.T) {
-	f := ledByN3(t, "put x 1")
-	frametest.Select(f, 3)
-	column(t, usual(f), "it waits: s runs")
-	f.Selected, f.Acting = 1, 3
-	lacks(t, usual(f), "s runs")
+	f := ledByN3(t, "crash 2")
+	frametest.Select(f, 2)
+	f.Ready = nil
+	column(t, usual(f), "R starts it again")
+	f.Selected, f.Acting = 1, 2
+	lacks(t, usual(f), "R starts it again")
 }
 
 func TestAnItemThatALessonMarksAppears(t *testing.T) {

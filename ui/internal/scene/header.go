@@ -33,7 +33,9 @@ func header(f *frame.Frame, c grid.Canvas, hasBoxes bool) (blank grid.Rect) {
 	if isViolated := choices[0][0].Style == paint.Bad; isViolated {
 		need = forms[len(forms)-2] // the name of the property says more than the terms of the leaders
 	}
-	if style, texts := trouble(f); texts != nil {
+	style, texts := trouble(f)
+	keepsPlaces := texts != nil && f.Lesson == nil && !f.Recorded() // a warning moves neither the title nor the facts
+	if texts != nil {
 		choices, play = withTrouble(choices, style, texts), playingWithoutQuorum(play, c.W())
 		if style == paint.Bad {
 			need = forms[len(forms)-1] // the trouble says more than the leader
@@ -44,7 +46,15 @@ func header(f *frame.Frame, c grid.Canvas, hasBoxes bool) (blank grid.Rect) {
 		offer = paint.Width(ringview.Switch(f)) + len(gap)
 	}
 	fixed := 2*len(gap) + measure(need, gap) + 3
-	x := paint.Write(c, 1, 0, c.W(), fitTitle(titles(f, c.W()), choices, c.W()-1-fixed-measureSign(play), offer)...)
+	besideTitle := choices
+	if keepsPlaces {
+		besideTitle = choices[len(choices)-1:]
+	}
+	x := paint.Write(c, 1, 0, c.W(), fitTitle(titles(f, c.W()), besideTitle, c.W()-1-fixed-measureSign(play), offer)...)
+	start := startOfFacts(f, c.W(), x, len(gap))
+	for keepsPlaces && len(choices) > 1 && start+measure(need, gap)+2+paint.Width(choices[0])+len(gap)+paint.Width(play) >= c.W() {
+		choices = choices[1:]
+	}
 	wanted := x + fixed + offer + paint.Width(choices[0]) + paint.Width(play)
 	if (crowded(f, c.W()) || wanted > c.W()) && len(play) > 0 {
 		sign, _, _ := strings.Cut(play[0].Text, " ")
@@ -63,13 +73,17 @@ func header(f *frame.Frame, c grid.Canvas, hasBoxes bool) (blank grid.Rect) {
 
 	room := end - 2 - x - len(gap)
 	ps := fitting(forms, room, gap)
-	start := c.W() / 3                                      // a fixed position, so that nothing moves while it plays
-	if c.W() < wideHeader && f.Level != ringlayout.NoRing { // the tabs can lack room for the other level
-		start = max(start, x+paint.Width(ringview.Switch(f))+2*len(gap))
-	}
 	third := min(start, end-2-paint.Width(ps))
 	paint.Write(c, max(x+len(gap), third), 0, end-2, ps...)
 	return grid.Rect{X: x + len(gap), W: third - x - 2*len(gap), H: 1}
+}
+
+// startOfFacts returns the column of the facts, after a title that ends in x. It is fixed, so that nothing moves while it plays.
+func startOfFacts(f *frame.Frame, columns, x, gap int) int {
+	if columns < wideHeader && f.Level != ringlayout.NoRing { // the tabs can lack room for the other level
+		return max(columns/3, x+paint.Width(ringview.Switch(f))+2*gap)
+	}
+	return max(columns/3, x+gap)
 }
 
 // measureSign returns the width of the symbol with which the result of playing begins.

@@ -12,7 +12,7 @@ const (
 	// homeAbout is the column in which the descriptions of the menu's items begin.
 	homeAbout = 26
 	// homeItems is the largest number of items. Their number and the notes do not move the rows above them.
-	homeItems = 6
+	homeItems = 7
 )
 
 // drawHome draws the home screen, and the prompt or the dialog that covers it. It leaves out blank

@@ -125,7 +125,7 @@ func TestTheHeaderMakesRoomForTheOtherLevel(t *testing.T) {
 	}
 }
 
-func TestTheHeaderHasTheReasonThenTheSettingsThenTheSeed(t *testing.T) {
+func TestTheHeaderHasTheWarningThenTheSettingsThenTheSeed(t *testing.T) {
 	const many = "prevote=true checkquorum=true snapshot=3 catchup=2 inflight=3"
 	for _, c := range []struct {
 		settings, fault string
@@ -137,7 +137,7 @@ func TestTheHeaderHasTheReasonThenTheSettingsThenTheSeed(t *testing.T) {
 		{many, "settle", 80, " seed 1 · 5 settings "},
 		{many, "settle", 160, " seed 1 · raft 3.5 · prevote checkquorum "},
 		{many, "stall 1 5", 80, "! n1 is stalled"},
-		{many + " nodes=2", "cut 2->1", 80, "✗ quorum lost since step 58: n2 cut off"},
+		{many + " nodes=2", "cut 2->1", 80, "✗ quorum lost"},
 	} {
 		f := ringAfter(t, "cluster "+c.settings, "settle", "campaign 1", "settle", c.fault)
 		f.About = "seed 1"

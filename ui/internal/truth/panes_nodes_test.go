@@ -106,7 +106,7 @@ func boxStateChecks() checks {
 		"removed from the cluster": fact(inBox(func(s *statement, n *view.Node) bool { return s.hasAppliedRemoval(n.ID) })),
 		"down; %s restarts it":     restartsByKey,
 		"down; select it, then %s": restartsByKey,
-		"starting; %s runs the next stage": prediction(inBox(func(s *statement, n *view.Node) bool {
+		"starting; %s runs the next step": prediction(inBox(func(s *statement, n *view.Node) bool {
 			b := s.afterStartKeys()
 			s.void = b.overtaken()
 			return !n.Up && b.view().Node(n.ID).Stage != n.Stage

@@ -91,7 +91,6 @@ func codeProgramChecks() checks {
 			})
 			return !save.Synced
 		}),
-		"it waits: %s runs one line, %s runs all": fact(func(s *statement) bool { return s.subject().ReadyWaiting }),
 		"not finished": fact(func(s *statement) bool {
 			return !s.subject().Up && every(s.linesWith("not finished"), func(line int) bool {
 				ran := s.statementsOfLastReady()[line]

@@ -3,6 +3,7 @@ package truth
 import (
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -193,8 +194,39 @@ func isSplitVote(s *statement) bool {
 	return len(s.nodeIDs(0)) > 1 && s.eachNode(0, lacksMajority) && won == nil && (!s.v.RunsRaft() || s.future().happened(winsTerm) == nil)
 }
 
+// hasLostInTick reports whether a matching step of the tick has taken the entry of argument 1 from the node of argument 0.
+func (s *statement) hasLostInTick(matches func(now *view.Node, index uint64) bool) bool {
+	first, _, _ := strings.Cut(s.text(1), " (")
+	index := indexesIn(first).First
+	return s.anyStepOfTick(s.nodeID(0), func(_ *view.Step, was, now *view.Node) bool {
+		return isUp(was) && was.Log.Entry(index) != nil && now.Log.Term(index) != was.Log.Term(index) && matches(now, index)
+	})
+}
+
 func tickLogChecks() checks {
 	return checks{
+		"%v has overwritten %s, because the leader has an entry of term %d there.": fact(func(s *statement) bool {
+			return s.hasLostInTick(func(now *view.Node, index uint64) bool { return now.Up && now.Log.Term(index) == s.number(2) })
+		}),
+		"%v has gone down, and has lost its unsaved copy of %s.": fact(func(s *statement) bool {
+			return s.hasLostInTick(func(now *view.Node, index uint64) bool { return !now.Up && now.Log.Last() < index })
+		}),
+		"%v has rejected a MsgApp: its log did not match at index %d.": fact(func(s *statement) bool {
+			return s.anyStep(1, s.at, func(step *view.Step) bool {
+				m := step.Message
+				isNamed := step.Kind == view.KindDeliver && m.Type == raftpb.MsgApp && m.To == s.nodeID(0) && m.Index == s.number(1)
+				return isNamed && hasEvent(step, func(e *view.Event) bool { return e.Kind == view.Rejected })
+			})
+		}),
+		"%s and %d more": fact(func(s *statement) bool {
+			first, _, _ := strings.Cut(s.text(0), " (")
+			last := indexesIn(first).First + s.number(1)
+			return slices.ContainsFunc(s.v.Nodes, func(n *view.Node) bool {
+				return s.anyStepOfTick(n.ID, func(_ *view.Step, was, now *view.Node) bool {
+					return isUp(was) && was.Log.Last() == last && now.Log.Term(last) != was.Log.Term(last)
+				})
+			})
+		}),
 		"%v has committed its log up to %s.": fact(func(s *statement) bool {
 			n := s.node(0)
 			return leads(n) && n.Commit == indexesIn(s.text(1)).First && s.tickHas(n.ID, view.CommitAdvanced) && s.isCommittedEntry(n.Log.Entry(n.Commit))
@@ -223,6 +255,12 @@ func tickRoutineChecks() checks {
 		"A heartbeat of %v has reset the election timer of %s.": fact(func(s *statement) bool {
 			resets := func(m *view.Message, was *view.Node) bool { return isHeartbeatOf(s.nodeID(0), m) && m.Term >= was.Term }
 			return s.eachNode(1, func(n *view.Node) bool { return s.tickDelivers(n.ID, resets) })
+		}),
+		"%v no longer reaches %s, but a heartbeat from before the cut has still arrived.": fact(func(s *statement) bool {
+			isBeat := func(m *view.Message, _ *view.Node) bool { return isHeartbeatOf(s.nodeID(0), m) }
+			return s.eachNode(1, func(n *view.Node) bool {
+				return s.tickDelivers(n.ID, isBeat) && s.v.Exchange(s.nodeID(0), n.ID).Exists()
+			})
 		}),
 		"Heartbeats of %v are still in flight.": fact(func(s *statement) bool {
 			return slices.ContainsFunc(s.v.Messages, func(m view.InFlight) bool { return isHeartbeatOf(s.nodeID(0), m.Message) })

@@ -44,7 +44,10 @@ func tellPassed(step func(int) *view.Step, oldest, from, to int, includesReadies
 		if e := s.Refusal(); e != nil && e.ReplacedChange() && includesReadies {
 			surprises = append(surprises, ticksummary.SayReplacedChange(s, e))
 		}
-		surprises = append(surprises, ignoredSnapshot(before, s), skippedIn(s), tellDifference(step, oldest, at))
+		surprises = append(surprises, ignoredSnapshot(before, s), skippedIn(s))
+		if hadOwnCaption := includesReadies && s.Kind == view.KindControl; !hadOwnCaption {
+			surprises = append(surprises, tellDifference(step, oldest, at))
+		}
 	}
 	all := slices.Concat(course, tellSwitches(switches, &step(to).View), firstOf(surprises))
 	return slices.DeleteFunc(all, func(t *say.Text) bool { return t == nil })

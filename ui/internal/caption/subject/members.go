@@ -1,10 +1,13 @@
 package subject
 
 import (
+	"strings"
+
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/caption/membernews"
+	"raftviz/ui/internal/caption/ticksummary"
 )
 
 // This file adds to a caption what has happened to the members on the way to its step.
@@ -15,6 +18,10 @@ func (t teller) withMembers(c Caption) Caption {
 	switch {
 	case news == "" || c.Topic == Example:
 		return c
+	case t.tellsLoss():
+		c.reasons = append(c.reasons, news)
+		return c
+	case c.Topic == Tick && !strings.Contains(news, c.first):
 	case t.about.in.WentByStep(t.Arrival): // the other sentences are about the same step
 		return Caption{Topic: max(c.Topic, Step), first: news, last: c.last}
 	case c.Topic == Ready: // the caption begins with the node of the Ready
@@ -25,6 +32,16 @@ func (t teller) withMembers(c Caption) Caption {
 		return c
 	}
 	return Caption{Topic: max(c.Topic, Step), first: news, optional: c.first, last: c.last}
+}
+
+// tellsLoss reports whether the caption is about an entry that a node has lost, which comes before all other news.
+func (t teller) tellsLoss() bool {
+	in := t.about.in
+	if in.isAboutTick() {
+		return in.Tick.HasLoss()
+	}
+	at := in.ownStep().Step
+	return t.Narrates && in.ownStep().Kind == view.KindControl && ticksummary.Of(in.Kept, at-1, at).HasLoss()
 }
 
 func (t teller) sayMemberNews() string {

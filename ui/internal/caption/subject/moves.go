@@ -25,7 +25,7 @@ func (s Situation) AfterLook() view.NodeID {
 		return s.Framed
 	}
 	if s.isAboutTick() {
-		return s.nodeOfTick()
+		return s.frameOfTick()
 	}
 	if id := s.nodeOf(s.ownStep()); id != 0 {
 		return id
@@ -42,9 +42,17 @@ func (s Situation) AfterSteps(first int) view.NodeID {
 	first = max(first, s.Oldest)
 	only := s.onlyNode(first, max(first, s.ownStep().Step))
 	if s.isAboutTick() {
-		return cmp.Or(only, s.nodeOfTick())
+		return s.frameOfTick()
 	}
 	return cmp.Or(only, s.actingSince(first))
+}
+
+// BesideDownNode returns Choice.Asked after the user has gone to a tick: the node of its news if the chosen one is down, else 0.
+func (s Situation) BesideDownNode() view.NodeID {
+	if n := s.view().Node(s.Framed); !s.isAboutTick() || n == nil || !n.Down() {
+		return 0
+	}
+	return s.nodeOfTick()
 }
 
 // AskedIn returns Choice.Asked after a command that has made its first step in `first`.

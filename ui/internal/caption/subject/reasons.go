@@ -32,9 +32,10 @@ func (t teller) withReasons(c Caption) Caption {
 		reasons = t.causes().Reasons(t.beginOfReasons())
 	}
 	if len(reasons) > 0 {
-		c.Topic, c.room = max(c.Topic, Step), t.Room
-		c.reasons = say.Each(reasons, func(r readycause.Reason) string { return t.Say(r.Text) })
+		c.Topic = max(c.Topic, Step)
+		c.reasons = append(c.reasons, say.Each(reasons, func(r readycause.Reason) string { return t.Say(r.Text) })...)
 	}
+	c.room = t.Room
 	return c
 }
 

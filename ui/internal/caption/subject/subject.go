@@ -3,7 +3,7 @@
 //
 //	the user                the heavy frame                   the caption, the Ready and the code
 //	runs or shows steps     goes to the node that acts        that node
-//	runs or shows ticks     goes to the node of the news      the whole tick, and its most important Ready
+//	runs or shows ticks     goes to the leader or a candidate the whole tick, and its most important Ready
 //	chooses a node          goes there, until the user steps  that node; after a request, the node that has got it
 //	lets the cluster play   stays                             the node that acts
 //	pauses                  goes to the node that has acted   unchanged
@@ -53,7 +53,7 @@ type Choice struct {
 	Pinned bool
 	// Chosen is set if the user has chosen the framed node, and has not gone to a step or a Ready since.
 	Chosen bool
-	// Asked is the node that has got the request of the last command, 0 for none: see AskedIn.
+	// Asked is the node that has got the request of the last command, 0 for none: see AskedIn and BesideDownNode.
 	Asked view.NodeID
 	// Skimmed is set if the user has come to the shown step by running many steps: see SkimmedAfter.
 	Skimmed bool
@@ -115,6 +115,8 @@ func (s Situation) Node() view.NodeID {
 		return s.Acting()
 	case s.showsRequest():
 		return s.Asked
+	case s.showsNodeOfTick():
+		return s.nodeOfTick()
 	}
 	return s.Framed
 }

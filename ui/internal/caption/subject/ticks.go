@@ -1,6 +1,7 @@
 package subject
 
 import (
+	"cmp"
 	"slices"
 
 	"raftviz/cluster/command"
@@ -30,10 +31,34 @@ func (s Steps) isAboutTick() bool {
 	return s.Tick != nil && s.Tick.Phase == ticksummary.Ended && s.At > 0
 }
 
-// nodeOfTick returns the node of the tick's most important Ready or event, or else the framed one. Keys could not act on a
-// node that is down.
+// frameOfTick returns the node on which the user expects the keys to act after a tick: the leader, or else the newest
+// candidate, or else the framed node.
+func (s Situation) frameOfTick() view.NodeID {
+	var newest *view.Node
+	for _, n := range s.view().Nodes {
+		if campaigns := n.Role == view.Candidate || n.Role == view.PreCandidate; !campaigns || !n.Up {
+			continue
+		}
+		if newest == nil || cmp.Or(cmp.Compare(n.Term, newest.Term), cmp.Compare(newest.ElectionElapsed, n.ElectionElapsed)) > 0 {
+			newest = n
+		}
+	}
+	if newest == nil {
+		return cmp.Or(s.view().Leader(), s.Framed)
+	}
+	return cmp.Or(s.view().Leader(), newest.ID)
+}
+
+// showsNodeOfTick reports whether the screen is about the tick's news, while the frame is where frameOfTick has put it. The
+// other views, and the text of a lesson, are about the framed node.
+func (s Situation) showsNodeOfTick() bool {
+	hasReady := s.Page == frame.ClusterPage || s.Page == frame.ReadyPage
+	return s.isAboutTick() && hasReady && !s.Pinned && !s.Chosen && !s.InLesson
+}
+
+// nodeOfTick returns the node of the tick's most important Ready or event, or else frameOfTick. A node that is down has no Ready.
 func (s Situation) nodeOfTick() view.NodeID {
-	id := s.Framed
+	id := s.frameOfTick()
 	if news := s.Tick.News(); len(news) > 0 && news[0].Node != 0 && s.view().Node(news[0].Node).Up {
 		id = news[0].Node
 	}
@@ -81,7 +106,7 @@ func (t teller) wholeTick() Caption {
 	} else {
 		texts = slices.Insert(texts, 1, ticksummary.DiskWaits(tick.After)...)
 	}
-	if story := t.skippedChange(); story != nil {
+	if story := t.skippedChange(); story != nil && !tick.HasLoss() {
 		texts = append([]*say.Text{story}, texts...) // the tick's own news only say that the entry is committed
 	}
 	c := Caption{Topic: Tick, first: t.Say(texts[0])}

@@ -16,6 +16,11 @@ func (r *Row) hasWon() bool { return r.became(view.Leader) && leads(r.Now) }
 
 func (s *Summary) hasElected() bool { return s.where((*Row).hasWon) != nil }
 
+// HasWholeElection reports whether a node has both begun and won an election.
+func (s *Summary) HasWholeElection() bool {
+	return s.where(func(r *Row) bool { return r.became(view.Candidate) && r.hasWon() }) != nil
+}
+
 func (s *Summary) won(r *Row) *say.Text {
 	if !r.hasWon() {
 		return nil

@@ -32,11 +32,11 @@ func (s *Summary) News() (all []News) {
 			}
 		}
 	}
-	addFirst(lostQuorum, s.won, s.ledBriefly)
+	addFirst(overwrote, lostUnsaved, lostQuorum, s.won, s.ledBriefly)
 	add(s.newSplitVote(), 0)
 	addFirst(wentDown, started, abortedTransfer, s.failedPreVote, endedPreVote, refusedCampaign)
 	addFirst(s.campaigned, s.ignoredInLease, gaveWay, s.voted, s.refusedVotes, endedStall)
-	addFirst(replacedChange, appliedChange, committed, appliedSnapshot, sentSnapshot, s.received, s.learntCommit)
+	addFirst(replacedChange, appliedChange, committed, appliedSnapshot, sentSnapshot, s.rejected, s.received, s.learntCommit)
 	return all
 }
 
@@ -77,7 +77,7 @@ func abortedTransfer(r *Row) *say.Text {
 }
 
 func wentDown(r *Row) *say.Text {
-	if !r.wentDown || !r.Now.Down() {
+	if !r.wentDown || !r.Now.Down() || r.unsaved != nil {
 		return nil
 	}
 	if r.Now.Removed {
@@ -169,6 +169,18 @@ func sentSnapshot(r *Row) *say.Text {
 	return say.New("%v has sent a snapshot to %v.", r.Now.ID, r.sentSnapshot.To)
 }
 
+// rejected tells of a follower whose rejection of a MsgApp is still in flight.
+func (s *Summary) rejected(r *Row) *say.Text {
+	i := slices.IndexFunc(s.After.Messages, func(m view.InFlight) bool {
+		return m.Type == raftpb.MsgAppResp && m.Reject && m.From == r.Now.ID && int(m.Sent) == s.After.Tick
+	})
+	if i < 0 {
+		return nil
+	}
+	m := s.After.Messages[i]
+	return say.New("%v has rejected a MsgApp: its log did not match at index %d.", m.From, m.Index)
+}
+
 // received tells which followers have the same new end of the log as this one.
 func (s *Summary) received(r *Row) *say.Text {
 	hasReceived := func(o *Row) bool {
@@ -198,6 +210,10 @@ func (s *Summary) heartbeats() *say.Text {
 	reset := s.where(func(r *Row) bool {
 		return r.ResetBy != nil && r.ResetBy.From == leader && r.ResetBy.Type == raftpb.MsgHeartbeat
 	})
+	isCut := func(id view.NodeID) bool { return s.After.Links.Between(leader, id) != nil }
+	if beforeCut := slices.DeleteFunc(slices.Clone(reset), func(id view.NodeID) bool { return !isCut(id) }); len(beforeCut) > 0 {
+		return say.New("%v no longer reaches %s, but a heartbeat from before the cut has still arrived.", leader, list(beforeCut))
+	}
 	if reset != nil {
 		return say.New("A heartbeat of %v has reset the election timer of %s.", leader, list(reset))
 	}

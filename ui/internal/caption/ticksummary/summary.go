@@ -9,6 +9,7 @@
 package ticksummary
 
 import (
+	"cmp"
 	"slices"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -110,6 +111,9 @@ type Row struct {
 	ignoredVote, appliedChange *view.Event
 	// replacedChange tells of the last configuration change that its raft has replaced with an empty entry, nil for none.
 	replacedChange *say.Text
+	// overwrote is the node's first event of that kind. unsaved has the entries that its last crash has lost. Both can be nil.
+	overwrote *view.Event
+	unsaved   *lostEntries
 	// answered and added are the voters that have counted in a leader's quorum check: see explainCheck.
 	answered, added []view.NodeID
 }
@@ -250,7 +254,7 @@ func (r *Row) addLife(was, now *view.Node) {
 	switch {
 	case was == nil || now == nil:
 	case was.Up && now.Down():
-		r.wentDown = true
+		r.wentDown, r.unsaved = true, lostInCrash(was, now)
 		r.addToWay(was.Role, down)
 	case was.Down() && now.Up:
 		r.started, r.ResetBy = true, nil
@@ -318,6 +322,8 @@ func (r *Row) addEvent(step *view.Step, e *view.Event) {
 		r.Refusal = e
 	case e.Kind == view.ConfigChanged && leads(step.View.Node(e.Node)):
 		r.appliedChange = e
+	case e.Kind == view.Overwrote:
+		r.overwrote = cmp.Or(r.overwrote, e)
 	case e.Kind == view.VoteIgnored:
 		r.ignoredVote = e
 	case e.Kind == view.Ignored:

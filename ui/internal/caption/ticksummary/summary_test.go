@@ -84,7 +84,7 @@ const (
 
 func TestATickTellsWhatHasDecidedIt(t *testing.T) {
 	for _, c := range []struct{ script, want string }{
-		{briefLead, "The election timer of n3 ran out. n3 has won the election for term 2. n3 has gone down."},
+		{briefLead, "n3 has gone down, and has lost its unsaved copy of the no-op entry 2/4. The election timer of n3 ran out. n3 has won the election for term 2."},
 		{restart, "n3 has gone down, and has restarted from its disk."},
 		{led + "crash 3; run 1 settled; restart 3; run 1 settled", "n3 has started."},
 		{inLease, "The election timer of n1 ran out. n1 has started an election for term 3. n2 ignored the request of n1 within a leader's lease."},

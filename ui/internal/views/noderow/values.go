@@ -121,7 +121,7 @@ func (p *pane) whyDown() string {
 	case p.n.Removed:
 		return p.f.T("removed from the cluster")
 	case p.n.Starting():
-		return p.f.F("starting; %s runs the next stage", p.f.KeyIf(p.n.ID == p.f.Selected, keyaction.Stage.Name(), "s"))
+		return p.f.F("starting; %s runs the next step", p.f.Key(keyaction.Step.Name(), "space"))
 	case p.n.Failure != nil:
 		return p.f.Say(p.n.FailureText())
 	case p.n.Remote:

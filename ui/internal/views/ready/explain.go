@@ -12,7 +12,6 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/screen/keyaction"
 )
 
 // Explain returns the stage of a line of code or of a stage's name, and says what it does and what a crash would lose now.
@@ -53,9 +52,9 @@ func (v *readyView) aboutWait() string {
 	case v.node.StalledTicks > 0:
 		return v.F("A Ready waits, but %s.", v.stall())
 	case v.panicsAtReady():
-		return v.F("%s calls RawNode.Ready. raft 3.7 panics then, because the last Ready has had no Advance.", v.nodeKey(keyaction.Stage, "s"))
+		return v.T("The node calls RawNode.Ready next. raft 3.7 panics then, because the last Ready has had no Advance.")
 	}
-	return v.F("%s calls RawNode.Ready. It returns everything that must be saved, sent and applied now.", v.nodeKey(keyaction.Stage, "s"))
+	return v.T("The node calls RawNode.Ready next. It returns everything that must be saved, sent and applied now.")
 }
 
 // purpose says what a stage is for, if no Ready with that stage is shown.

@@ -158,7 +158,7 @@ func TestTheCaptionExplainsTheSelectedCallUntilTheNextStep(t *testing.T) {
 func TestCallsAreExplainedWhileAReadyWaits(t *testing.T) {
 	f := frameOf(t, 1, script(led, "put x 1")...)
 	for line, want := range map[string]string{
-		"node.Ready()": "s calls RawNode.Ready.",
+		"node.Ready()": "The node calls RawNode.Ready next.",
 		"send(rd":      "The stage send is there to send the Messages to other nodes.",
 	} {
 		if selectLine(t, f, line); !strings.HasPrefix(captionOf(f), want) {

@@ -167,19 +167,15 @@ func (v *readyView) noneWhileUp() string {
 	case v.node.Loop == view.EmptyLoop:
 		return v.F("%v: %s", v.node.ID, v.node.LoopGap())
 	case v.node.Threads != nil && (v.node.BusyLane() != view.NoLane || v.node.HasResponses()):
-		return v.F("its lanes have work: %s runs one stage, %s runs all", v.nodeKey(keyaction.Stage, "s"), v.nodeKey(keyaction.Ready, "r"))
+		return v.T("its lanes have work")
 	case v.node.StalledTicks > 0 && v.node.ReadyWaiting:
 		return v.F("it waits, but %s", v.stall())
 	case v.node.StalledTicks > 0:
 		return v.F("no Ready: %s", v.stall())
 	case v.panicsAtReady():
 		return v.T("it waits, but raft 3.7 panics when it is taken: an Advance is missing")
-	case v.node.ReadyWaiting && v.At == 0 && v.Status.Explains: // the caption names the key to begin with
-		return v.T("it waits")
-	case v.node.ReadyWaiting && v.node.Kind == view.SteppedProgram:
-		return v.F("it waits: %s runs one line, %s runs all", v.nodeKey(keyaction.Stage, "s"), v.nodeKey(keyaction.Ready, "r"))
 	case v.node.ReadyWaiting:
-		return v.F("it waits: %s runs one stage, %s runs all", v.nodeKey(keyaction.Stage, "s"), v.nodeKey(keyaction.Ready, "r"))
+		return v.T("it waits")
 	}
 	if v.HasOpenQuestion {
 		return v.T("no Ready: raft has nothing to do")

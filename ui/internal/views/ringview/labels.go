@@ -103,7 +103,9 @@ func (p *picture) drawWord(l *lane, isImportant bool) bool {
 	}
 	for _, try := range tries {
 		for _, text := range try.forms {
-			isAllowed := func(r grid.Rect) bool { return try.isAllowed(r) && (p.plan.HasRays() || !l.isTornBy(r, text)) }
+			isAllowed := func(r grid.Rect) bool {
+				return try.isAllowed(r) && (p.plan.HasRays() || !l.isTornBy(r, text) && !p.misplacesLoss(l, r))
+			}
 			if place, ok := p.placeOnLane(l, grid.Width(text), isAllowed); ok {
 				l.place = place
 				p.put(place, style, text)
@@ -131,13 +133,23 @@ func (p *picture) coversOnlyLines(r grid.Rect) bool { return p.isFree(r, isLine)
 
 // touchesThirdNode reports whether a word would seem to belong to a node that is neither its sender nor its receiver.
 func (p *picture) touchesThirdNode(l *lane, word grid.Rect) bool {
-	around := grid.Rect{X: word.X - 1, Y: word.Y - 1, W: word.W + 2, H: 3}
 	for i, box := range p.plan.Boxes {
-		if i != l.from && i != l.to && !around.Intersect(box).Empty() {
+		if i != l.from && i != l.to && touchesBox(word, box) {
 			return true
 		}
 	}
 	return false
+}
+
+func touchesBox(word, box grid.Rect) bool {
+	return !grid.Rect{X: word.X - 1, Y: word.Y - 1, W: word.W + 2, H: 3}.Intersect(box).Empty()
+}
+
+// misplacesLoss reports whether the word of a lost message would touch a node that has not missed anything. That can be its
+// receiver, if the sender is a stale leader.
+func (p *picture) misplacesLoss(l *lane, word grid.Rect) bool {
+	isStale := p.nodes[l.from].Term < p.nodes[l.to].Term
+	return l.isLost() && (p.touchesThirdNode(l, word) || isStale && touchesBox(word, p.plan.Boxes[l.to]))
 }
 
 // placeOnLane returns a place for a word on a cell of its lane. A message that is slow, moves or is lost has it

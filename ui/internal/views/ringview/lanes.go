@@ -179,7 +179,7 @@ func (p *picture) chooseLanes() (lanes []lane) {
 			taken = flying
 		}
 		w := way{p.indexOf(t.From), p.indexOf(t.To)}
-		if w.from >= 0 && w.to >= 0 && w.from != w.to && !taken.has(w) {
+		if w.from >= 0 && w.to >= 0 && w.from != w.to && !taken.has(w) && !t.crossesCut {
 			taken.add(w)
 			if t.isFlying() && t.rank != routine {
 				busy.add(w)

@@ -291,7 +291,7 @@ func shareRows(rows int, wanted rowCounts) (got rowCounts) {
 // drawRows draws the waves and the first clients in two columns, and returns the number of their rows.
 func (p *picture) drawRows(c grid.Canvas, waves []wave, clients []traffic.Client, clientRows int) int {
 	const margins, usualRoute = 3, 10
-	sortByTime(waves)
+	p.sortByTime(waves)
 	x := usualRoute
 	for _, w := range waves {
 		x = max(x, grid.Width(p.formatRoute(w)))

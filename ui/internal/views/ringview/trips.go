@@ -25,6 +25,8 @@ type trip struct {
 	isRare     bool
 	// isCause is set if the shown step has delivered the message, or if it has caused the shown Ready.
 	isCause bool
+	// isNamed is set if the caption of the tick is about its arrival. crossesCut is set if it has arrived over a link that is cut now.
+	isNamed, crossesCut bool
 	// place is that of its word or its sign on the lane, empty if it has none.
 	place grid.Rect
 	// sequence orders the trips of a tick by their first messages. repeats counts the further messages of its kind in that
@@ -40,7 +42,7 @@ const (
 	news                // the caption is about it
 	waiting             // it is in flight
 	crossed             // it has ended in the shown tick
-	routine             // it is a plain heartbeat, or the answer to one
+	routine             // it is a plain heartbeat or the answer to one, or it repeats what its receiver knows after a tick
 	earlier             // it was lost, and its Ready has ended
 	silent              // it is a usual answer in a tick, and has only a head in a large ring
 )
@@ -57,7 +59,7 @@ func (p *picture) shownTrips() []trip {
 			t.rank = chosen
 		}
 		t.importance, t.isRare = p.notation.Rank(t.Message, t.isLost(), t.rank == news)
-		if t.isCause {
+		if t.isCause || t.isNamed && t.isFlying() {
 			t.importance = math.MinInt
 		}
 	}
@@ -79,16 +81,34 @@ func (t *trip) order() rank {
 func (p *picture) appendFlights(all []trip) []trip {
 	flights := p.View().Messages
 	all = slices.Grow(all, len(flights))
+	namesHeartbeats := slices.ContainsFunc(all, func(t trip) bool { return t.isNamed && t.Type == raftpb.MsgHeartbeat })
 	for _, m := range flights {
 		t := trip{Trip: traffic.Trip{InFlight: m, Fate: traffic.Flying}, rank: waiting}
-		if m.IsPlainHeartbeat() {
-			t.rank = routine
+		if m.IsPlainHeartbeat() || p.Tick != nil && isRepeat(p.View(), m.Message) {
+			t.rank, t.isNamed = routine, namesHeartbeats && m.Type == raftpb.MsgHeartbeat
 		} else if p.Tick == nil && len(flights) <= maxSearched && (p.isSentNow(t) || p.isOfCurrentReady(t)) {
 			t.rank = news
 		}
 		all = append(all, t)
 	}
 	return all
+}
+
+// isRepeat reports whether the receiver of a MsgApp or of an acknowledgement knows all that the message says.
+func isRepeat(v *view.View, m *view.Message) bool {
+	to := v.Node(m.To)
+	switch {
+	case to == nil || !to.Up || to.Term != m.Term || m.Partial || m.Reject:
+	case m.Type == raftpb.MsgAppResp:
+		return m.Index <= to.ProgressOf(m.From).Match
+	case m.Type == raftpb.MsgApp:
+		term, last := m.LogTerm, m.Index+uint64(len(m.Entries))
+		if len(m.Entries) > 0 {
+			term = m.Entries[len(m.Entries)-1].Term
+		}
+		return to.Log.Term(last) == term && m.Commit <= to.Commit
+	}
+	return false
 }
 
 func (p *picture) isOfCurrentReady(t trip) bool {
@@ -159,6 +179,7 @@ func (p *picture) recallLoss(t traffic.Trip, ofReady rank) (lost trip, ok bool) 
 
 // crossingsOf returns a trip for each kind of message that has arrived or was lost on a lane in a tick.
 func crossingsOf(tick *ticksummary.Summary) (all []trip) {
+	isQuiet := len(tick.News()) == 0
 	for sequence, wave := range tick.Waves {
 		if wave.Fate == ticksummary.InFlight {
 			continue
@@ -168,9 +189,11 @@ func crossingsOf(tick *ticksummary.Summary) (all []trip) {
 			if t.sequence = sequence; i == 0 {
 				t.repeats = wave.Count - len(wave.Peers)
 			}
-			if seemsToCrossCut := t.Fate == traffic.Delivered && !traffic.IsOpen(tick.After.Links, t.From, t.To); !seemsToCrossCut {
-				all = append(all, t)
+			if t.Fate == traffic.Delivered {
+				t.crossesCut = !traffic.IsOpen(tick.After.Links, t.From, t.To)
+				t.isNamed = isQuiet && t.Type == raftpb.MsgHeartbeat || !t.IsPlainHeartbeat() && tick.Row(t.To).HasLearnt()
 			}
+			all = append(all, t)
 		}
 	}
 	for i := range all {

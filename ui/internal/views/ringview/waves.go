@@ -35,14 +35,14 @@ func (t *trip) ends() (hub, peer view.NodeID) {
 	return t.From, t.To
 }
 
-// accepts reports whether the row of a wave is also true of another message.
+// accepts reports whether the row of a wave is also true of another message. That can be one to a peer of the row.
 func (w *wave) accepts(t *trip, tick int) bool {
 	if w.Type != t.Type || w.Fate != t.Fate || w.ticksLeft(tick) != t.ticksLeft(tick) {
 		return false
 	}
 	ownHub, _ := w.ends()
-	hub, peer := t.ends()
-	return hub == ownHub && hasSameContent(w.Message, t.Message) && !slices.Contains(w.peers, peer)
+	hub, _ := t.ends()
+	return hub == ownHub && hasSameContent(w.Message, t.Message)
 }
 
 func hasSameContent(a, b *view.Message) bool {
@@ -69,33 +69,45 @@ func (t *trip) isUrgent() bool {
 	return t.isFlying() || t.isCause || t.rank == chosen || isRareNews
 }
 
+const lastTurn = 2
+
 // turnOf says when a message gets its row: 0 is first. One that an earlier step has delivered waits for those in flight,
 // except for heartbeats.
 func (p *picture) turnOf(t *trip) int {
 	switch {
-	case !t.isUrgent():
-		return 2
+	case p.hasFlightsAfterTick() && t.isNamed && !t.isFlying():
+		return 1
+	case p.hasFlightsAfterTick() && t.rank == routine, !t.isUrgent():
+		return lastTurn
 	case t.rank == routine, t.Fate == traffic.Delivered && t.rank != chosen && t.IsPast(p.Frame):
 		return 1
 	}
 	return 0
 }
 
+// hasFlightsAfterTick reports whether the picture is that of a tick whose messages take time. Most of them are then routine.
+func (p *picture) hasFlightsAfterTick() bool {
+	return p.Tick != nil && (len(p.View().Messages) > 0 || slices.ContainsFunc(p.trips, func(t trip) bool { return t.crossesCut }))
+}
+
 // findWaves returns at most count waves, the most important first. The selected message has its own.
 func (p *picture) findWaves(count int) (waves []wave) {
 	tick := p.View().Tick
-	for turn := range 3 {
+	for turn := range lastTurn + 1 {
 		for i := range p.trips {
 			t := &p.trips[i]
 			if p.turnOf(t) != turn {
 				continue
 			}
 			_, peer := t.ends()
-			k := slices.IndexFunc(waves, func(w wave) bool { return w.accepts(t, tick) && !p.isSelected(w.trip) && p.haveSameMarks(w.trip, t) })
-			if k >= 0 && !p.isSelected(t) {
+			isAlike := func(w wave) bool { return w.accepts(t, tick) && !p.isSelected(w.trip) && p.haveSameMarks(w.trip, t) }
+			k := slices.IndexFunc(waves, func(w wave) bool { return isAlike(w) && !slices.Contains(w.peers, peer) })
+			switch {
+			case k >= 0 && !p.isSelected(t):
 				waves[k].peers = append(waves[k].peers, peer)
 				waves[k].count += 1 + t.repeats
-			} else if len(waves) < count {
+			case p.Tick != nil && t.rank != chosen && slices.ContainsFunc(waves, isAlike): // the title counts a twin
+			case len(waves) < count:
 				waves = append(waves, wave{t, []view.NodeID{peer}, 1 + t.repeats})
 			}
 		}
@@ -107,7 +119,7 @@ func (p *picture) findWaves(count int) (waves []wave) {
 // shown step, and at least one. A lost heartbeat can wait, because its lane shows it in each tick.
 func (p *picture) countNeeded(waves []wave) int {
 	for i, w := range slices.Backward(waves) {
-		isRoutine := w.isLost() && w.IsPlainHeartbeat() && w.rank != chosen
+		isRoutine := w.isLost() && w.IsPlainHeartbeat() && w.rank != chosen || p.Tick != nil && w.rank == routine
 		isOfStep := p.Tick == nil && w.Ended == p.At
 		if isOfStep || w.isUrgent() && !isRoutine {
 			return i + 1
@@ -117,10 +129,14 @@ func (p *picture) countNeeded(waves []wave) int {
 }
 
 // sortByTime puts the messages that have ended first, in the order in which they have, and then the oldest in flight.
-func sortByTime(waves []wave) {
+// After a tick whose messages take time, all but its news come last.
+func (p *picture) sortByTime(waves []wave) {
 	end := func(w wave) int {
-		if w.isFlying() {
+		switch {
+		case p.hasFlightsAfterTick() && p.turnOf(w.trip) == lastTurn:
 			return math.MaxInt
+		case w.isFlying():
+			return math.MaxInt - 1
 		}
 		return w.Ended
 	}

@@ -1,0 +1,178 @@
+package screen
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"raftviz/cluster/view"
+)
+
+func (s *screen) pressTimes(count int, key string) { s.Press(slices.Repeat([]string{key}, count)...) }
+
+func (s *screen) hasCaption(part string) {
+	s.T.Helper()
+	if got := s.M.status.Note; !strings.Contains(got, part) {
+		s.T.Errorf("the caption is %q, and lacks %q", got, part)
+	}
+}
+
+func (s *screen) hasFrameOn(id view.NodeID) {
+	s.T.Helper()
+	if s.M.selected != id {
+		s.T.Fatalf("the frame is on %v, want %v:\n%s", s.M.selected, id, s.M.View())
+	}
+}
+
+func openRingToTick(t *testing.T, lines ...string) *screen {
+	s := openToTick(t, lines...)
+	s.Press("1")
+	s.Shows("1 ring")
+	return s
+}
+
+// openWithDelay returns a cluster in which n3 leads, and has just got a put.
+func openWithDelay(t *testing.T, w, h int) *screen {
+	s := openRingToTick(t, "cluster seed=7 delay=1")
+	s.Resize(w, h)
+	s.pressTimes(16, ".")
+	s.Press("p", "enter", "enter")
+	return s
+}
+
+func TestTickByTickHasOneCandidateInEachElection(t *testing.T) {
+	p := openAtHome(t, 80, 24)
+	p.Press("down", "down", "down", "enter")
+	p.Shows("delay=1", "Press . for one tick", "takes one tick")
+	s := drive(t, p.Top())
+	for term := uint64(2); term <= 3; term++ {
+		s.tickUntil("an election", func(v *view.View) bool { return v.Term() == term })
+		candidate := s.M.selected
+		s.Shows("◆ candidate")
+		s.Press(".", ".")
+		if v := s.M.view(); v.Leader() != candidate || v.Term() != term {
+			t.Fatalf("%v has not won term %d in two ticks:\n%s", candidate, term, s.M.View())
+		}
+		s.pressTimes(4, ".")
+		s.hasFrameOn(candidate)
+		s.Shows("c crash " + candidate.String())
+		s.Press("c")
+	}
+}
+
+func TestStepByHandOffersTheReadiesOfAWholeElection(t *testing.T) {
+	p := openAtHome(t, 80, 24)
+	p.Press("down", "down", "enter")
+	p.Press(slices.Repeat([]string{"."}, 15)...)
+	p.Shows("has won the election", "Press ( for its Readies.")
+	p.Press("(")
+	p.Shows("◆ candidate")
+}
+
+func TestATickTellsItsNewsBeforeHeartbeatsAndRepeats(t *testing.T) {
+	s := openWithDelay(t, 120, 35)
+	s.Press(".")
+	s.hasCaption("still lacks the answer")
+	s.Press(".")
+	s.Lacks("still lacks", "MsgApp commit 4")
+	s.Resize(80, 24)
+	s.Shows("│ MsgApp commit 5", "MsgApp commit 5 · in 1 tick")
+	s.Press(".")
+	s.Shows("kv  n1 n2 n3: x=1", "MsgApp · arrived")
+	s.Resize(200, 60)
+	if n := strings.Count(s.M.View(), "MsgAppResp ✓ up to 5 · in 1 tick"); n != 1 {
+		t.Errorf("the list has %d rows for equal answers:\n%s", n, s.M.View())
+	}
+}
+
+func TestTheTicksOfAPartitionTellItsEvents(t *testing.T) {
+	s := openWithDelay(t, 120, 35)
+	s.pressTimes(4, ".")
+	s.Press("f", "i", "p", "enter", "enter", ".")
+	s.hasCaption("a heartbeat from before the cut has still arrived")
+	s.Shows("MsgHeartbeat · arrived")
+	s.pressTimes(36, ".")
+	s.Press("f", "h")
+	s.pressTimes(4, ".")
+	s.hasCaption("n3 has overwritten the entry 2/6 (x=2)")
+	s.hasFrameOn(2)
+	s.Shows("of n3", "replaces 2/6")
+	s.Press(".")
+	s.Lacks("has queued a probe")
+}
+
+func TestATickTellsFirstWhatACrashHasLost(t *testing.T) {
+	s := openRingToTick(t, "cluster")
+	s.pressTimes(15, ".")
+	s.Press("f", "S", ".")
+	s.Do("put z 9")
+	s.Press(")", ")", "c")
+	s.hasCaption("the entries after that are lost")
+	s.Press(".")
+	s.hasCaption("n1 has gone down, and has lost its unsaved copy of the entry 2/6 (z=9).")
+	s.Lacks("keeps the snapshot")
+}
+
+func TestAfterATickTheFrameIsOnTheLeaderOrTheChosenNode(t *testing.T) {
+	s := openRingToTick(t, "cluster")
+	s.Resize(120, 35)
+	s.pressTimes(15, ".")
+	s.Press("p", "enter", "enter", ")", ")", ")", ")", ".")
+	s.hasFrameOn(3)
+	s.Press(".", ",")
+	s.hasFrameOn(3)
+	s.Press("esc", "alt+3", "c")
+	s.tickUntil("a leader", func(v *view.View) bool { return v.Leader() != 0 })
+	s.hasFrameOn(3)
+	if got, want := s.M.Frame().ReadyNode(), s.M.view().Leader(); got != want {
+		t.Errorf("the box has the Ready of %v, want that of the new leader %v", got, want)
+	}
+}
+
+func TestStepByHandNeverReturnsToTheClusterWithADelay(t *testing.T) {
+	p := openAtHome(t, 80, 24)
+	p.Press("down", "down", "down", "enter", "H", "up", "up", "up", "enter")
+	p.Shows("Press ) for the first Ready")
+	p.Lacks("delay=1")
+}
+
+func TestAWarningMovesNothingInTheHeader(t *testing.T) {
+	for _, width := range []int{80, 120} {
+		s := open(t, width, 35, "cluster", "run 20")
+		calm, _, _ := strings.Cut(s.M.View(), "step ")
+		s.Do("isolate 3")
+		s.Shows("! n3 cannot commit")
+		if warned, _, _ := strings.Cut(s.M.View(), "step "); warned != calm {
+			t.Errorf("the header begins with %q, and had begun with %q", warned, calm)
+		}
+	}
+}
+
+func TestANewMemberGetsTheWholeLog(t *testing.T) {
+	s := openRingToTick(t, "cluster", "run 20", "put x 1", "settle")
+	s.Resize(120, 35)
+	s.Press("m", "a", ".")
+	s.Shows("1/1 … x=1, add n4")
+	s.Lacks("add n4 …")
+}
+
+func TestTheWordOfALostMessageTouchesNoThirdNode(t *testing.T) {
+	s := openRingToTick(t, "cluster")
+	s.pressTimes(15, ".")
+	s.Press("m", "a", ".", "m", "a", ".", ".", "f", "i")
+	s.pressTimes(18, ".")
+	s.Shows("╭ n4", "╳")
+	rows := strings.Split(s.M.View(), "\n")
+	belowN4 := rows[3+slices.IndexFunc(rows, func(row string) bool { return strings.Contains(row, "╭ n4") })]
+	if strings.Contains(string([]rune(belowN4)[:14]), "lost") {
+		t.Errorf("a loss stands at n4, whose heartbeat has arrived:\n%s", s.M.View())
+	}
+	s.Lacks(" Heartbeat ", "Heartbeat lost")
+}
+
+func TestWhyNamesARejectionInFlight(t *testing.T) {
+	s := open(t, 120, 35, "cluster", "run 20", "add 4")
+	s.Press("b", "n", "b", "f")
+	s.Do("why")
+	s.Shows("with its rejection of a MsgApp")
+}
