@@ -51,7 +51,7 @@ var exceptionsByReason = map[string]map[string]string{
 		"replication 12": "MsgApp", "replication 12 after": "MsgApp", "snapshot 14": "MsgSnap",
 	},
 	"is in the source of etcd or raftexample, which the text quotes": {
-		"read-raftexample 6": "errorC", "read-raftexample 6 after": "errorC", "read-raftexample 14 after": "errorC",
+		"read-raftexample 6": "errorC", "read-raftexample 6 after": "errorC",
 		"read-raftexample 16": "lastIndex MsgSnap",
 		"figure8 7":           "commitTo maxIndex maybeCommit", "loop 6": "raft.Node raft.RawNode", "members 13 after": "stopWithDelay",
 		"minority 11 after": "Propose",
