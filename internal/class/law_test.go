@@ -123,6 +123,9 @@ func (c *meeting) giveBack(p *pupil) {
 	for ; len(p.lost) > 0; p.lost = p.lost[:len(p.lost)-1] {
 		c.connect(p)
 		for len(p.All()) > 3 { // a guest can have only a few
+			if p.M == p.All()[0] {
+				p.Send(func() { p.seat.guest.screens.TakeBack() })
+			}
 			p.leaveScreen()
 		}
 		c.give(p.lost[len(p.lost)-1], p.seated)

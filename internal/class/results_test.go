@@ -138,6 +138,7 @@ func (s seated) choose(text string) {
 func (c *savedClass) solve(s seated, ticks int) {
 	if c.lesson != nil {
 		s.Press("a")
+		s.closeMenuWith("enter") // a question has set an earlier copy aside
 	}
 	s.Enter(append(slices.Repeat([]string{"tick 1"}, ticks), "campaign 2", "settle")...)
 }

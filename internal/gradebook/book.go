@@ -102,7 +102,7 @@ func (b *Book) SetStudents(c Class) {
 	}
 }
 
-// AddDoubt adds a text to the last column of a student's row.
+// AddDoubt adds a text to the doubts in a student's row.
 func (b *Book) AddDoubt(student, text string) {
 	if b.doubts == nil {
 		b.doubts = map[string][]string{}
@@ -112,7 +112,7 @@ func (b *Book) AddDoubt(student, text string) {
 	}
 }
 
-// Doubts returns the last cell of a student's row.
+// Doubts returns the cell of doubts in a student's row.
 func (b *Book) Doubts(student string) string {
 	const maxListed = 10 // with a wrong class list, each row would name each file
 	doubts := b.doubts[student]
