@@ -101,6 +101,13 @@ func TestTheTicksOfAPartitionTellItsEvents(t *testing.T) {
 	s.Lacks("has queued a probe")
 }
 
+func TestTheHeartbeatOfTheCaptionIsDrawnBeforeLostOnes(t *testing.T) {
+	s := openRingToTick(t, "cluster seed=11 delay=1", "run 21 settled", "isolate 2", "run 20 settled")
+	s.Press(".")
+	s.hasCaption("A heartbeat of n1 has reset the election timer of n3.")
+	s.Shows("  ▼ ") // the head of the lane from n1 to n3
+}
+
 func TestATickTellsFirstWhatACrashHasLost(t *testing.T) {
 	s := openRingToTick(t, "cluster")
 	s.pressTimes(15, ".")

@@ -58,7 +58,8 @@ func (p *picture) shownTrips() []trip {
 		if p.isSelected(t) || p.isMarked(t) {
 			t.rank = chosen
 		}
-		t.importance, t.isRare = p.notation.Rank(t.Message, t.isLost(), t.rank == news)
+		isMinorLoss := t.IsPlainHeartbeat() && p.Tick != nil && len(p.View().Messages) > 0 // the caption tells of those that get through
+		t.importance, t.isRare = p.notation.Rank(t.Message, t.isLost() && !isMinorLoss, t.rank == news)
 		if t.isCause || t.isNamed && t.isFlying() {
 			t.importance = math.MinInt
 		}
