@@ -107,7 +107,7 @@ func (f nameFinder) commands(page string) {
 	for section := range strings.SplitSeq(page, "\n### ") {
 		section, _, _ = strings.Cut(section, "\n## ")
 		name, _, _ := strings.Cut(section, "\n")
-		for _, m := range submatches(`\| ((?:[a-z0-9-]+, )+[a-z0-9-]+) \|$`, section) {
+		for _, m := range submatches(`\| ((?:[a-z0-9-]+, )+[a-z0-9-]+)(?:, or [^|]+)? \|$`, section) {
 			for word := range strings.SplitSeq(m[1], ", ") {
 				f.add("command", name, word)
 			}
