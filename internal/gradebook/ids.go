@@ -42,10 +42,13 @@ func (b *Book) IDs(student string) map[string]string {
 // stableID matches the numbers and addresses that a spreadsheet shows as they are. Excel shortens a number with 12 digits.
 var stableID = regexp.MustCompile(`^([1-9]\d{0,10}|#\w+|\w[\w.-]*@[\w.-]+)$`)
 
-// asID is grade.AsText without needless apostrophes, because a platform would not know the ID with one.
+// asID is grade.AsText without needless apostrophes, because a spreadsheet shows them, and a platform would not know such an ID.
 func asID(id string) string {
-	if stableID.MatchString(id) {
+	switch {
+	case id == "" || stableID.MatchString(id):
 		return id
+	case strings.Trim(id, "0123456789") == "":
+		return id + "\t" // it keeps the digits text, and is not seen
 	}
 	return grade.AsText(id)
 }
