@@ -62,7 +62,7 @@ func TestTheExactReadyMarksASnapshotAndAnAnsweredRead(t *testing.T) {
 func TestTheExactReadyAlwaysDecodesAMembershipChange(t *testing.T) {
 	t.Parallel()
 	s := withExact(t, 80, 24, ledByOne+"add 4; ready 1; deliver 1->2; ready 2; deliver 2->1; stage 1 3")
-	s.Shows("{Type:ConfChangeAddNode NodeID:4}", "▶ CommittedEntries", "needs ApplyConfChange")
+	s.Shows("{Type:ConfChangeAddNode NodeID:4}", "▶ CommittedEntries", "for ApplyConfChange")
 }
 
 func TestAfterATickTheExactReadyIsOfThatTickBesideTheTimers(t *testing.T) {

@@ -42,7 +42,7 @@ func glossSoft(s *raft.SoftState) say.Sayer {
 func (r *Ready) glossHard(h raftpb.HardState) say.Sayer {
 	n := r.node
 	if knowsSaved := r.isAtTake && n.Threads == nil && !n.IsRecorded(); !knowsSaved {
-		return say.Word("to save")
+		return say.Word("for the WAL")
 	}
 	var changes []say.Sayer
 	if n.Disk.Term != h.Term {
@@ -55,7 +55,7 @@ func (r *Ready) glossHard(h raftpb.HardState) say.Sayer {
 		changes = append(changes, say.New("commit %d→%d", n.Disk.Commit, h.Commit))
 	}
 	if changes == nil {
-		return say.Word("to save")
+		return say.Word("for the WAL")
 	}
 	return say.Join(changes, ", ")
 }
@@ -78,9 +78,9 @@ func (r *Ready) glossMustSync() say.Sayer {
 func glossCommitted(entries []raftpb.Entry) say.Sayer {
 	isChange := func(e raftpb.Entry) bool { return e.Type != raftpb.EntryNormal }
 	if slices.ContainsFunc(entries, isChange) {
-		return say.Word("needs ApplyConfChange")
+		return say.Word("for ApplyConfChange")
 	}
-	return say.Word("to apply")
+	return say.Word("for the state machine")
 }
 
 // glossEntry describes an entry. in is the message that has it, nil for none.

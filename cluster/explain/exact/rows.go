@@ -107,7 +107,7 @@ func (b *builder) build() []Row {
 		b.addSnapshot(b.inside(), &v.Snapshot)
 	}
 	b.addCommitted()
-	b.addList(view.PartMessages, len(v.Messages), say.Word("nothing to send"), say.Word("to send"))
+	b.addList(view.PartMessages, len(v.Messages), say.Word("nothing to send"), say.Word("for their receivers"))
 	if b.fold >= foldUnused && len(v.Messages) > 0 && !b.unknown[view.PartMessages] {
 		b.last().Note = say.Word("(zeros hidden)")
 	}
@@ -310,7 +310,7 @@ func (b *builder) addSnapshot(in Row, s *raftpb.Snapshot) {
 		b.add(in, b.whyUnknown(), value("Voters", "").as("Voters", "").unknown())
 		return
 	}
-	b.add(in, say.New("the members at index %d", m.Index), members("Voters", c.Voters), members("Learners", c.Learners))
+	b.add(in, say.Word("the members that come with it"), members("Voters", c.Voters), members("Learners", c.Learners))
 	in.Label, in.Depth = "", in.Depth+1
 	b.add(in, glossJoint(c), members("VotersOutgoing", c.VotersOutgoing), members("LearnersNext", c.LearnersNext))
 	b.add(in, glossAutoLeave(c), value("AutoLeave", c.AutoLeave).as("AutoLeave", ""))

@@ -21,7 +21,7 @@ func init() {
 	speakers = append(speakers, &speaker{
 		name: "exact Ready", source: []string{"cluster/explain/exact/"}, steps: 6, speak: speakOfExactReadies,
 		checks: exactStateChecks().and(exactListChecks(), exactSnapshotChecks(), exactRequestChecks(), exactAnswerChecks(), exactThreadChecks(), exactTitleChecks(),
-			wording("folded", "(zeros hidden)", "the Data, decoded", ", ", " ", "to save", "to send", "to deliver afterwards", "the state machine's content"),
+			wording("folded", "(zeros hidden)", "the Data, decoded", ", ", " ", "for the WAL", "for their receivers", "to deliver afterwards", "the state machine's content"),
 			elsewhere("not in the recording", "unknown until it is taken", "unknown", "only partly known", "and the rest")),
 	})
 }
@@ -166,8 +166,8 @@ func exactListChecks() checks {
 		"as %s":                ofReady(func(rd *view.Ready) bool { return fmt.Sprint(rd.Entries) == fmt.Sprint(rd.CommittedEntries) }),
 		"new in the log":       ofGloss(func(_ *statement, g glossed) bool { return g.now.Log.Has(g.rd.Entries) }),
 
-		"needs ApplyConfChange": ofGloss(func(_ *statement, g glossed) bool { return g.hasChange() }),
-		"to apply":              ofGloss(func(_ *statement, g glossed) bool { return len(g.rd.CommittedEntries) > 0 && !g.hasChange() }),
+		"for ApplyConfChange":   ofGloss(func(_ *statement, g glossed) bool { return g.hasChange() }),
+		"for the state machine": ofGloss(func(_ *statement, g glossed) bool { return len(g.rd.CommittedEntries) > 0 && !g.hasChange() }),
 		"all empty": ofGloss(func(_ *statement, g glossed) bool {
 			isSet := map[string]bool{
 				"SoftState": g.rd.Soft != nil, "HardState": !raft.IsEmptyHardState(g.rd.Hard), "ReadStates": len(g.rd.ReadStates) > 0, "Entries": len(g.rd.Entries) > 0,
@@ -222,10 +222,10 @@ func exactSnapshotChecks() checks {
 		"%d/%d replaces the whole log": ofGloss(func(s *statement, g glossed) bool {
 			return g.snapshotOfRow().Term == s.number(0) && g.snapshotOfRow().Index == s.number(1) && g.m == nil && g.now.Commit >= s.number(1)
 		}),
-		"the members at index %d":   ofGloss(func(s *statement, g glossed) bool { return g.snapshotOfRow().Index == s.number(0) }),
-		"Storage has given no data": ofGloss(func(_ *statement, g glossed) bool { return len(g.snapshotOfRow().Data) == 0 }),
-		"an empty store":            ofGloss(func(_ *statement, g glossed) bool { return string(g.snapshotOfRow().Data) == "{}" }),
-		"from Storage.Snapshot":     ofSent(isAny, raftpb.MsgSnap),
+		"the members that come with it": ofGloss(func(_ *statement, g glossed) bool { return g.snapshotOfRow().Index > 0 }),
+		"Storage has given no data":     ofGloss(func(_ *statement, g glossed) bool { return len(g.snapshotOfRow().Data) == 0 }),
+		"an empty store":                ofGloss(func(_ *statement, g glossed) bool { return string(g.snapshotOfRow().Data) == "{}" }),
+		"from Storage.Snapshot":         ofSent(isAny, raftpb.MsgSnap),
 		"the node sends %d/%d instead": ofSent(func(s *statement, g glossed) bool {
 			return g.now.Applied == s.number(1) && g.m.Snapshot.Term == s.number(0)
 		}, raftpb.MsgSnap),

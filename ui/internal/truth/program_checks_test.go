@@ -21,7 +21,7 @@ func onlyOfPrograms(c checks) checks { return elsewhere(sortedKeys(c)...) }
 // aboutRaftOnly has the texts in which applying means a call of ApplyConfChange, raft's own applied index, or what a Ready
 // asks for.
 var aboutRaftOnly = []string{
-	"to apply", "nothing to apply", "answer once %d is applied",
+	"for the state machine", "nothing to apply", "answer once %d is applied",
 	"%v must apply configuration changes first", "%v must apply a snapshot first", "%s; it has not applied %s",
 	"%v is not in the configuration that it has applied",
 	"%s applied entry %s; the quorum there is now %s.", "%s applied entry %s; the quorum there is joint: %s.",
