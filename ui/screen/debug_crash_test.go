@@ -161,7 +161,8 @@ func TestRandomKeysWithCrashes(t *testing.T) {
 // pressRandomKey returns 1 if the key has crashed a node at the line of a walk.
 func pressRandomKey(s *screen, random *rand.Rand) (crashes int) {
 	keys := strings.Fields(`J J J J J K K X E Y L,3 down enter esc 1 1 2 3 4 6 8 9 i tab space ) ) ) ( ( left . r u u u ctrl+r
-		c c c R R R S p,enter,enter m,a w b,1 b,f b,r`)
+		c c c R R R S p,enter,enter m,a w b,1 b,r`)
+	keys = append(keys, ":,run 2,enter") // "b f" can make 40,000 steps, which each undo would repeat
 	size := [][2]int{{80, 24}, {120, 35}}[random.IntN(2)]
 	s.Resize(size[0], size[1])
 	pressed, walk := keys[random.IntN(len(keys))], s.M.shownWalk()
