@@ -37,7 +37,7 @@ var terms = strings.Fields(`
 	rawnode snap space tab true via voters wal quorum tick probe replicate peer URL TCP UTC bug nil goroutine pre-cand cand
 	election-timeout heartbeat-interval ElectionTick HeartbeatTick PreVote CheckQuorum MaxSizePerMsg ReadOnlyOption
 	DisableProposalForwarding MaxCommittedSizePerReady MaxInflightBytes StepDownOnRemoval DisableConfChangeValidation ForgetLeader
-	AsyncStorageWrites MsgStorageAppend MsgStorageApply MsgStorageAppendResp MsgStorageApplyResp Responses Resp async lane append apply Config README
+	AsyncStorageWrites MsgStorageAppend MsgStorageApply MsgStorageAppendResp MsgStorageApplyResp Responses Resp async lane append apply Config README docs loops
 	HTTP RestartNode peers grade acknowledgement contrib open lab force-new-cluster serve debug LESSON ctrl-r Step theme dark light ascii ASCII shift option Mac LC_ALL LC_MESSAGES LANG ALL MESSAGES
 	EntryNormal EntryConfChange RequestCtx RejectHint LogTerm Index Data Metadata Voters Learners VotersOutgoing LearnersNext AutoLeave
 	Type From Vote Lead RaftState StateLeader StateFollower StateCandidate Reject Context len xff xclip wl-clipboard

@@ -103,6 +103,8 @@ func keepsTheTour(s *screen) {
 	s.Enter("examples")
 	s.Press("2")
 	s.Shows("Stop 1 of 9")
+	s.Press("u")
+	s.Shows("no command of yours to take back")
 	s.Press("esc")
 	s.Shows("again to end the tour")
 	s.Press(" ", "esc")

@@ -51,6 +51,10 @@ func lookAtNewest(m *Model) {
 
 // undo takes back the last command. If the lab plays, it pauses first, because it would make the same steps again.
 func undo(m *Model) {
+	if m.isTouring() {
+		m.ShowError(m.F("a tour has no command of yours to take back; %s goes to its previous stop", m.KeyOf(keyaction.Back)))
+		return
+	}
 	m.Pause()
 	branch := m.state.Branch.Name
 	m.Begin("undo", func(out Outcome) {
