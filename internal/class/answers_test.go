@@ -26,17 +26,71 @@ func (c *savedClass) readHandIn(name string) string {
 	return string(text)
 }
 
-func TestHomeworkCountsTheAnswerFromBeforeItsResult(t *testing.T) {
+func beginPollAsHomework(t *testing.T) *savedClass {
 	c := beginSavedClass(t, nil)
 	c.homework = []*walkthrough.Lesson{pollLesson(t)}
 	c.hall.SetHomework(c.homework)
+	c.hall.solveHomework(t.Context())
+	return c
+}
+
+func TestALookAtTheLastPageMakesNoAnswerFinal(t *testing.T) {
+	c := beginPollAsHomework(t)
+	anna := c.join("anna")
+	anna.Enter("walk poll")
+	anna.openStep(pollQuestions)
+	anna.Press(" ")
+	anna.openStep(0)
+	anna.Press("2", "1", " ", " ", "1", "2", " ")
+	if got := c.readAnswers()["1"]; got != ",1,1,1+2,2,2" {
+		t.Errorf("the row is %q", got)
+	}
+}
+
+func TestNoScreenJudgesAnAnswerThatCanStillChange(t *testing.T) {
+	var screens [2]string
+	for i, digit := range []string{"1", "2"} {
+		anna := beginPollAsHomework(t).join("anna")
+		anna.Enter("walk poll")
+		anna.Press(digit)
+		anna.openStep(pollQuestions)
+		anna.Press(" ")
+		screens[i] = anna.M.View()
+		anna.Press("L")
+		screens[i] += anna.M.View()
+		anna.Press("esc")
+		anna.Enter("walk")
+		screens[i] += anna.M.View()
+	}
+	if screens[0] != screens[1] || !strings.Contains(screens[0], "and 1 whose result") || strings.Contains(screens[0], "questions right") {
+		t.Errorf("a right answer gives\n%s\nand a wrong one\n%s", screens[0], screens[1])
+	}
+}
+
+func TestTheLastPageHasTheScoreOfTheFile(t *testing.T) {
+	c := beginPollAsHomework(t)
+	anna := c.join("anna")
+	anna.Enter("walk poll")
+	anna.Press("2", " ", "backspace", "1", " ", " ", "1", "2", " ")
+	anna.openStep(pollQuestions)
+	anna.Press(" ")
+	anna.Shows("2 of 2 questions answered right", "your teacher gets your first answers: 1 of 2 right")
+	if got := c.readAnswers()["1"]; got != ",1,2,1+2,1,2" {
+		t.Errorf("the row is %q", got)
+	}
+}
+
+func TestHomeworkCountsTheAnswerFromBeforeItsResult(t *testing.T) {
+	c := beginPollAsHomework(t)
 	anna, ben := c.join("anna"), c.join("ben")
 	anna.Enter("hand-in Anna", "walk poll")
 	anna.Press("3", "2", " ", "backspace", "1", " ", " ", "1", "2")
 	ben.Enter("walk poll")
 	ben.Press(" ", " ", "backspace", "1", " ", " ", "3") // he has read the first answer
 	ben.openStep(pollQuestions)
-	ben.Press(" ", "C", "1", "2")
+	ben.Press(" ")
+	ben.openStep(1)
+	ben.Press(" ", "backspace", "1", "2")
 	for range 2 {
 		c.readAnswers()
 		const want = "\ufeffstudent,place,poll 1: One (right: 1),poll 2: Several (right: 1+2),score,out of\nAnna,1,2,1+2,1,2\n,2,,3,0,2\n"
@@ -70,18 +124,21 @@ func TestTheFileOfTheAnswersReplacesNoFileOfTheTeacher(t *testing.T) {
 	}
 }
 
-func TestANameNeverDelaysAVote(t *testing.T) {
+func TestADigitVotesUntilTheNameHasBegun(t *testing.T) {
 	c := beginSavedClass(t, pollLesson(t))
 	anna := c.join("anna")
 	anna.Send(func() { anna.seat.guest.lacksName = true })
 	anna.Shows("your name", "esc skip")
 	anna.Press("=", "enter")
 	anna.Shows("give your name")
-	anna.Press("backspace", "A", "n", "2", "n")
+	anna.Press("backspace", " ", "2")
+	anna.Shows("1 … 3 answer")
+	anna.Press("O", "l", "a", " ", "0", "1")
+	anna.Lacks("1 … 3 answer")
 	c.showStep(anna, 2)
-	anna.Press("3", "a", "enter")
+	anna.Press("3", "enter", "3")
 	anna.Lacks("your name")
-	if got := c.readAnswers()["1"]; got != "Anna,1,2,3,0,0" {
+	if got := c.readAnswers()["1"]; got != "Ola 013,1,2,3,0,0" {
 		t.Errorf("the row is %q", got)
 	}
 }

@@ -3,6 +3,7 @@ package class
 import (
 	"context"
 	"io"
+	"strings"
 	"sync/atomic"
 	"time"
 
@@ -131,7 +132,7 @@ func (g *guest) Rights() screen.Rights {
 		InClass: true, GetsNoSolutions: g.hall.withholds.Load(), OpenVote: g.hall.openVote(), ShortestPicture: 4 * player.Frame, Screens: 6,
 	}
 	if g.hall.Presented() {
-		r.Class = g.hall
+		r.AllowedInClass = g.hall.allowedInClass
 	}
 	return r
 }
@@ -205,6 +206,9 @@ func (g *guest) Show(m *screen.Model, f *frame.Frame) {
 	if g.hall.Presented() {
 		g.showClass(m, f)
 	}
+	if w := m.Mode().Lesson(); w != nil && w.Current() == nil && g.hall.isHomework(w) && g.hall.folder.Accepts() && w.Lesson.Questions() > 0 {
+		f.Lesson.Result = strings.TrimPrefix(f.Lesson.Result+"\n", "\n") + g.describeRecorded(m, w)
+	}
 	if g.needsWayBack() {
 		f.About, f.InClass, f.WayBack = g.addWayBack(m, f.About), true, g.back.Command
 	}
@@ -258,22 +262,18 @@ func (g *guest) Reconnect(m *screen.Model) (note, command string) { return g.not
 func (g *guest) Quit(m *screen.Model) {
 	switch {
 	case g.hall.folder.Accepts() && g.student.Waiting() > 0:
-		askToHandIn(m)
+		m.OpenMenu(screen.Menu{Title: m.T("a solution is not handed in"), Items: func(m *screen.Model) []screen.Item {
+			return []screen.Item{
+				{Key: "s", Does: m.T("hand it in under your name"), Line: "hand-in ", Complete: true},
+				{Key: "y", Does: m.T("quit without it"), Act: (*screen.Model).End},
+			}
+		}})
 	case g.hall.Presented():
 		leave := screen.Item{Key: "y", Does: m.T("disconnect; your place stays"), Act: (*screen.Model).End}
 		m.AskBeforeLoss(m.T("leave the class?"), func(*screen.Model) []screen.Item { return []screen.Item{leave} })
 	default:
 		m.End()
 	}
-}
-
-func askToHandIn(m *screen.Model) {
-	m.OpenMenu(screen.Menu{Title: m.T("a solution is not handed in"), Items: func(m *screen.Model) []screen.Item {
-		return []screen.Item{
-			{Key: "s", Does: m.T("hand it in under your name"), Line: "hand-in ", Complete: true},
-			{Key: "y", Does: m.T("quit without it"), Act: (*screen.Model).End},
-		}
-	}})
 }
 
 func (g *guest) End(*screen.Model) { g.hangUp() }

@@ -2,7 +2,9 @@ package class
 
 import (
 	"fmt"
+	"maps"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
@@ -141,6 +143,9 @@ func (c *meeting) finish() (results []string) {
 		p.Enter("hand-in " + p.name)
 	}
 	for _, p := range c.pupils {
+		if c.lesson == nil {
+			c.showResults(p.seated, slices.Sorted(maps.Keys(p.chosen))...)
+		}
 		c.showEnd(p.seated)
 		p.checkEnd(len(c.asked))
 		w, g := p.M.Mode().Lesson(), p.seat.guest

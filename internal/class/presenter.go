@@ -25,8 +25,6 @@ type presenter struct {
 	// pictureWaits is set while a timer runs after which the class gets the next picture.
 	pictureWaits bool
 	ballot       ballot
-	// question is the open one that the visible screen has shown last, zero after any other slide.
-	question asked
 	// resumed is the saved position of the class, until the screen has opened its lesson.
 	resumed position
 	// noted is the lesson in which the hall has last counted the position.

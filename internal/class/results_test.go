@@ -245,6 +245,14 @@ func TestAGivenPlaceKeepsTheNewerVote(t *testing.T) {
 	}
 }
 
+// showResults lets a student run some questions of the homework, so that the last page judges their answers.
+func (c *savedClass) showResults(s seated, steps ...int) {
+	for _, step := range steps {
+		c.showStep(s, step)
+		s.Press(" ")
+	}
+}
+
 func TestAGivenPlaceIsMergedWithTheNewerProgress(t *testing.T) {
 	for _, steps := range [][2]int{{2, 4}, {4, 2}} {
 		c := beginQuiz(t, true)
@@ -262,6 +270,7 @@ func TestAGivenPlaceIsMergedWithTheNewerProgress(t *testing.T) {
 		if r := now.seat.guest.progress.Of(c.homework[0]); r.Step != 4 || len(r.Chosen) != 3 {
 			t.Errorf("%v: the progress is %+v", steps, r)
 		}
+		c.showResults(now, 0, 2, 4)
 		for range 2 { // on the given screen, and on the one below it
 			c.showEnd(now)
 			now.Shows("3 of 3 questions answered right")
@@ -279,6 +288,7 @@ func TestAnAnswerOnAGivenScreenCountsOnTheOneBelowIt(t *testing.T) {
 	c.give(1, now)
 	now.choose("right")
 	now.leaveScreen()
+	c.showResults(now, 0)
 	c.showEnd(now)
 	now.Shows("1 of 1 question answered right")
 }

@@ -32,6 +32,19 @@ func (g *guest) showScore(class *screen.Model) {
 	}
 }
 
+// describeRecorded returns the score of a homework in the file of the answers. It judges no answer that can still change.
+func (g *guest) describeRecorded(m *screen.Model, w *lessonstate.Walk) string {
+	sheet := g.hall.votes.sheetOf(g.number, w.Lesson.Key())
+	answers := len(sheet.Answers)
+	maps.DeleteFunc(sheet.Answers, func(step int, _ lessonstate.Choice) bool { return step >= len(w.Lesson.Steps) || !w.Passed(step) })
+	right, _ := sheet.Count()
+	score := m.F("your teacher gets your first answers: %d of %d right", right, len(sheet.Right))
+	if unseen := answers - len(sheet.Answers); unseen > 0 {
+		score += m.F(", and %d whose result you have not seen", unseen)
+	}
+	return score
+}
+
 // creditSolutions adds the guest's solutions from other screens to a lesson of their own, which can be nil. A solution that
 // only a file has does not count: a name is enough to get it, and a solved task opens withheld steps.
 func (g *guest) creditSolutions(w *lessonstate.Walk) {

@@ -108,16 +108,13 @@ func (h *Hall) lacksVotes() bool {
 	return vote.Lesson != nil && h.Students() > 0 && len(h.listChoices(vote.Lesson, vote.Step)) == 0
 }
 
-// StepIn and HasAnswered make the hall a screen.Class.
-func (h *Hall) StepIn(l *walkthrough.Lesson) int {
-	if at := h.presented.get().position; at.Lesson == l.Key() {
-		return at.Step
+// allowedInClass is screen.Rights.AllowedInClass.
+func (h *Hall) allowedInClass(w *lessonstate.Walk, p lessonstate.Position) (allowed lessonstate.Position, question int) {
+	key, presenterStep := w.Lesson.Key(), 0
+	if at := h.presented.get().position; at.Lesson == key {
+		presenterStep = at.Step
 	}
-	return 0
-}
-
-func (h *Hall) HasAnswered(l *walkthrough.Lesson, step int) bool {
-	return h.votes.isFrozen(asked{l.Key(), step})
+	return w.AllowedInClass(p, presenterStep, func(step int) bool { return h.votes.isFrozen(asked{key, step}) })
 }
 
 // voteIn returns the open question of the presenter's own lesson on these screens, the last of which is visible.
@@ -141,18 +138,15 @@ func (p *presenter) freezeAnswered(m *screen.Model) {
 	if w == nil || w.Running || p.following[m] != nil {
 		return
 	}
-	q, wasOpen := askedIn(w), p.question == askedIn(w)
-	p.question = asked{}
+	q, wasFrozen := askedIn(w), votes.isFrozen(askedIn(w))
 	switch {
-	case w.OpenQuestion() != nil:
-		p.question = q
-	case w.Question() != nil:
+	case w.Question() != nil && w.Ran:
 		votes.freeze(q, p.hall.Students() > 0)
 	case w.Current() == nil:
 		votes.freezeVoted(func(other asked) bool { return other.Lesson == q.Lesson })
 	}
 	votes.noteRight(q.Lesson, w.Done)
-	if hasRevealed := wasOpen && p.question != q; hasRevealed {
+	if hasRevealed := !wasFrozen && votes.isFrozen(q); hasRevealed {
 		p.hall.saving.skip()
 	}
 }
@@ -198,12 +192,15 @@ func (g *guest) vote(m *screen.Model, w *lessonstate.Walk) {
 	m.ShowNote(lessons.DescribeAnswer(m, w))
 }
 
-// Answered casts an answer in the homework. It is final once the guest has seen the step's result, or their score.
+// isHomework reports whether the answers in a lesson go to the ledger without a presenter.
+func (h *Hall) isHomework(w *lessonstate.Walk) bool {
+	return slices.ContainsFunc(h.homework, func(l *walkthrough.Lesson) bool { return l.Key() == w.Lesson.Key() })
+}
+
+// Answered casts an answer in the homework. It is final once the guest has seen the step's result.
 func (g *guest) Answered(m *screen.Model) {
 	w := m.Mode().Lesson()
-	isHomework := slices.ContainsFunc(g.hall.homework, func(l *walkthrough.Lesson) bool { return l.Key() == w.Lesson.Key() })
-	hasScore := w.Progress.Of(w.Lesson).Finished && g.hall.votes.choicesOf(g.number)[askedIn(w)] != 0
-	if isHomework && !w.Passed(w.Step) && !hasScore && g.hall.votes.cast(askedIn(w), g.number, w.Answers[w.Step]) {
+	if g.hall.isHomework(w) && !w.Passed(w.Step) && g.hall.votes.cast(askedIn(w), g.number, w.Answers[w.Step]) {
 		g.saveVote()
 	}
 }

@@ -164,7 +164,12 @@ func ProgressText(l *walkthrough.Lesson, p *walkthrough.Progress) string {
 }
 
 func readingText(l *walkthrough.Lesson, r walkthrough.Reached) string {
-	answered := min(len(r.Chosen), l.Questions())
+	answered := 0
+	for _, step := range r.Seen { // no other answer is judged
+		if r.Chosen[strconv.Itoa(step)] != "" && answered < l.Questions() {
+			answered++
+		}
+	}
 	if answered < r.Right { // the file lacks answers, so it does not say which questions were skipped
 		answered = l.Questions()
 	}

@@ -35,9 +35,8 @@ func (l *lessonMode) limit(m *screen.Model, p lessonstate.Position) (allowed les
 	if vote.IsIn(w.Lesson) && showsAnswer {
 		p, why = w.Beginning(vote.Step), m.F("the class is voting on step %d; wait until the presenter shows the answer", vote.Step+1)
 	}
-	if class := m.Role().Rights().Class; class != nil {
-		isAnswered := func(step int) bool { return class.HasAnswered(w.Lesson, step) }
-		if allowed, question := w.AllowedInClass(p, class.StepIn(w.Lesson), isAnswered); allowed != p {
+	if inClass := m.Role().Rights().AllowedInClass; inClass != nil {
+		if allowed, question := inClass(w, p); allowed != p {
 			p, why = allowed, m.F("the presenter has not answered the question of step %d yet", question+1)
 		}
 	}

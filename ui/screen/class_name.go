@@ -11,7 +11,7 @@ import (
 	"raftviz/walkthrough"
 )
 
-// namePrompt asks a student for their name. It covers no question, and lets a vote pass.
+// namePrompt asks a student for their name. It covers no question, and lets a vote pass until the name begins.
 type namePrompt struct{ promptLine }
 
 // AskName asks for the user's name, and gives it to set unless they skip that. After an error of set, the prompt stays open. It
@@ -34,15 +34,14 @@ func (m *Model) AskName(set func(name string) error) bool {
 	return true
 }
 
+func (p *namePrompt) isBlank() bool { return strings.TrimSpace(p.Input.Value()) == "" }
+
 func (p *namePrompt) key(m *Model, k tea.KeyMsg) {
-	action := m.actionIn(onLesson, k)
-	for option := range walkthrough.MaxOptions {
-		if action == keyaction.Answer(option+1) && (m.AwaitsVote() || p.Input.Value() == "") {
-			m.mainKey(k)
-			return
-		}
+	if p.isBlank() && m.isAnswerKey(k, walkthrough.MaxOptions) {
+		m.mainKey(k)
+		return
 	}
-	if strings.HasPrefix(k.String(), ":") && p.Input.Value() == "" { // the user wants a command instead
+	if strings.HasPrefix(k.String(), ":") && p.isBlank() { // the user wants a command instead
 		m.openPrompt(k.String()[1:])
 		return
 	}
@@ -52,7 +51,7 @@ func (p *namePrompt) key(m *Model, k tea.KeyMsg) {
 func (p *namePrompt) show(m *Model, f *frame.Frame) {
 	p.promptLine.show(m, f)
 	f.Keys = []frame.Hint{m.hintFor(keyaction.PromptRun, m.Within("key", "done")), m.hintFor(keyaction.PromptClose, m.Within("key", "skip"))}
-	if m.AwaitsVote() {
+	if m.AwaitsVote() && p.isBlank() {
 		last := keyaction.Answer(len(m.mode.Lesson().Question().Options))
 		f.Keys = append(f.Keys, frame.Hint{Key: m.KeyOf(keyaction.Answer(1)) + " … " + m.KeyOf(last), Does: m.Within("key", "answer")})
 	}

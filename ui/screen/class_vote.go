@@ -67,11 +67,13 @@ func (s shell) whyHinting(line string) string {
 
 // isVote reports whether a key is a vote that the open box must not take.
 func (m *Model) isVote(k tea.KeyMsg) bool {
-	if !m.AwaitsVote() || !m.mode.Traits().ReadOnly || m.isTyping() {
-		return false
-	}
+	return m.AwaitsVote() && m.mode.Traits().ReadOnly && !m.isTyping() && m.isAnswerKey(k, len(m.mode.Lesson().Question().Options))
+}
+
+// isAnswerKey reports whether a key chooses one of so many options.
+func (m *Model) isAnswerKey(k tea.KeyMsg, options int) bool {
 	action := m.actionIn(onLesson, k)
-	for option := range m.mode.Lesson().Question().Options {
+	for option := range options {
 		if action == keyaction.Answer(option+1) {
 			return true
 		}

@@ -47,7 +47,7 @@ func (m *Model) report(out Outcome, left int) {
 	case strings.Contains(output, "\n"), hasMore(answer):
 		m.status = frame.Status{Line: out.Line, Note: fork}
 		if left == 0 {
-			m.overlay = &pager{*m.outputPager(out.Line, answer)}
+			m.overlay = &pager{Pager: *m.outputPager(out.Line, answer)}
 			m.offerWay(out)
 			m.extendWhatIf(out)
 		}

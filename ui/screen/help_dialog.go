@@ -30,7 +30,7 @@ func openHelp(m *Model) {
 
 func (h *helpDialog) openBasics(m *Model) {
 	first := dialog.Pager{Title: m.T("help"), Lines: func(int) []frame.Line { return h.basics }}
-	m.overlay = &basicsPager{&pager{first}, h}
+	m.overlay = &basicsPager{&pager{Pager: first}, h}
 }
 
 // openTopics opens the list of topics, and selects one.
@@ -52,7 +52,7 @@ func (h *helpDialog) openTopic(m *Model, topic int) {
 
 func (h *helpDialog) newWholePager(m *Model) *pager {
 	lines := func(int) []frame.Line { return h.whole.lines }
-	return &pager{dialog.Pager{Title: m.T("help"), Lines: lines, Words: h.whole.words, Definitions: h.whole.definitions}}
+	return &pager{Pager: dialog.Pager{Title: m.T("help"), Lines: lines, Words: h.whole.words, Definitions: h.whole.definitions}}
 }
 
 // basicsPager is the first page. The topics follow its end, and a search skips them.

@@ -219,7 +219,7 @@ func (s shell) explainCurl(line string) bool {
 		h.addCurl(m)
 		return h.lines
 	}
-	m.overlay = curlPager{&pager{dialog.Pager{Title: curlWord, Lines: lines, Text: t.formatPut(), Bare: !inPage}}}
+	m.overlay = curlPager{&pager{Pager: dialog.Pager{Title: curlWord, Lines: lines, Text: t.formatPut(), Bare: !inPage}}}
 	return true
 }
 

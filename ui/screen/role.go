@@ -9,6 +9,7 @@ import (
 
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
+	"raftviz/ui/lessons/lessonstate"
 	"raftviz/ui/screen/display"
 	"raftviz/ui/screen/player"
 	"raftviz/walkthrough"
@@ -62,9 +63,9 @@ type Rights struct {
 	GetsNoSolutions bool
 	// OpenVote is the question whose answer the user may not see yet. It is zero for none.
 	OpenVote Vote
-	// Class is nil unless the user follows a presenter. LacksVotes is nil unless they present to a class. It reports whether
-	// students are connected, and none has voted on the open question.
-	Class      Class
+	// AllowedInClass is that of lessonstate.Walk. It is nil unless the user follows a presenter.
+	AllowedInClass func(w *lessonstate.Walk, p lessonstate.Position) (allowed lessonstate.Position, question int)
+	// LacksVotes reports whether students are connected, and none has voted on the open question. Only a presenter has it.
 	LacksVotes func() bool
 	// suspend allows suspending the process.
 	suspend bool
@@ -79,14 +80,6 @@ type Rights struct {
 type Vote struct {
 	Lesson *walkthrough.Lesson
 	Step   int
-}
-
-// Class says how far a presenter has come. Steps count from 0.
-type Class interface {
-	// StepIn returns the presenter's step in a lesson, 0 if they present another one.
-	StepIn(l *walkthrough.Lesson) int
-	// HasAnswered reports whether they have shown the answer to the question of a step.
-	HasAnswered(l *walkthrough.Lesson, step int) bool
 }
 
 // localUser has all rights.

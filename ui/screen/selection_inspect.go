@@ -96,7 +96,7 @@ func (p *inspectorPage) fit(width int) *inspectorPage {
 // newInspector returns the pager for a description.
 func (m *Model) newInspector(about *inspect.Description) *pager {
 	page := &inspectorPage{about: about, isASCII: m.charset.ASCII, width: -1}
-	p := &pager{dialog.Pager{
+	p := &pager{Pager: dialog.Pager{
 		Title: m.Say(about.Title), Whole: about.Text, Cause: about.CauseStep(),
 		Lines: func(width int) []frame.Line { return page.fit(width).lines },
 		Links: func(width int) []grid.Rect { return page.fit(width).links },
@@ -116,7 +116,7 @@ func (p *pager) followLink(m *Model, k tea.KeyMsg) bool {
 	case isInspect && link >= 0:
 		p.Open(link)
 	case p.Back != nil && (isInspect || isFirstCloseKey):
-		m.overlay = &pager{*p.Back}
+		m.overlay = &pager{Pager: *p.Back}
 	default:
 		return false
 	}

@@ -43,7 +43,7 @@ func share(m *Model) {
 	if strings.HasPrefix(address, "file:") {
 		text += "\n\n" + m.T("This link names a file on your computer. Others paste it into their raftviz.")
 	}
-	m.overlay = &pager{dialog.Pager{Title: m.T("a link to this screen"), Lines: dialog.TextLines(text), Text: address, Bare: !inPage}}
+	m.overlay = &pager{Pager: dialog.Pager{Title: m.T("a link to this screen"), Lines: dialog.TextLines(text), Text: address, Bare: !inPage}}
 	m.copy(address)
 }
 

@@ -48,14 +48,15 @@ func Skipped(in lang.Language, questions int) string {
 	return in.F(", %d skipped", questions)
 }
 
-// Sheet returns the reader's answers. Outside a class, each question that has run counts as asked.
+// Sheet returns the reader's answers. Outside a class, each question that has run counts as asked. An answer counts only
+// after the reader has seen its result, because a score would tell them whether to change it.
 func (w *Walk) Sheet() Sheet {
 	if w.Asked != nil {
 		return Sheet{w.Asked, w.Answers}
 	}
 	right := map[int]Choice{}
 	for step, result := range w.Done {
-		if result.Right != 0 {
+		if result.Right != 0 && (w.Answers[step] == 0 || w.Passed(step)) {
 			right[step] = result.Right
 		}
 	}
@@ -79,5 +80,5 @@ func (w *Walk) IsMissed(step int) bool {
 		return w.Asked[step] != 0 && w.Answers[step] != w.Asked[step]
 	}
 	chosen := w.Answers[step]
-	return step < len(w.Done) && chosen != 0 && chosen != w.Done[step].Right
+	return step < len(w.Done) && chosen != 0 && chosen != w.Done[step].Right && w.Passed(step)
 }

@@ -170,6 +170,8 @@ func TestTheEndHasTheScore(t *testing.T) {
 		if option > 0 {
 			w.Answers[question] = ChoiceOf(option - 1)
 		}
+		equal(t, "", w.Shown(lang.English, false).Result) // the reader has not seen the step's result
+		w.Progress.Set(w.Lesson, walkthrough.Reached{Seen: []int{question}})
 		l := w.Shown(lang.English, false)
 		equal(t, want, l.Result)
 		equal(t, "0 of 2 tasks solved", l.Solved)

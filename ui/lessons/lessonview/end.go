@@ -2,6 +2,7 @@ package lessonview
 
 import (
 	"fmt"
+	"strings"
 
 	"raftviz/cluster/say"
 	"raftviz/ui/frame"
@@ -14,8 +15,8 @@ import (
 // end adds the text after the last step.
 func (p *page) end() {
 	p.line(paint.In(paint.Strong, p.Title))
-	if p.Result != "" {
-		p.line(paint.Plain(p.Result))
+	for result := range strings.Lines(p.Result) {
+		p.wrap("", paint.Plain(strings.TrimSpace(result)))
 	}
 	if p.Solved != "" {
 		p.line(paint.Plain(p.Solved))
