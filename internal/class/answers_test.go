@@ -62,7 +62,7 @@ func TestNoScreenJudgesAnAnswerThatCanStillChange(t *testing.T) {
 		anna.Enter("walk")
 		screens[i] += anna.M.View()
 	}
-	if screens[0] != screens[1] || !strings.Contains(screens[0], "and 1 whose result") || strings.Contains(screens[0], "questions right") {
+	if screens[0] != screens[1] || !strings.Contains(screens[0], "and 1 whose result") || strings.Contains(screens[0], "✓ 0 of") {
 		t.Errorf("a right answer gives\n%s\nand a wrong one\n%s", screens[0], screens[1])
 	}
 }
