@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/ui/lessons"
 	"raftviz/walkthrough"
 )
 
@@ -58,9 +59,7 @@ func TestNoScreenJudgesAnAnswerThatCanStillChange(t *testing.T) {
 		screens[i] = anna.M.View()
 		anna.Press("L")
 		screens[i] += anna.M.View()
-		anna.Press("esc")
-		anna.Enter("walk")
-		screens[i] += anna.M.View()
+		screens[i] += lessons.ProgressText(anna.M.Mode().Lesson().Lesson, anna.seat.guest.progress)
 	}
 	if screens[0] != screens[1] || !strings.Contains(screens[0], "and 1 whose result") || strings.Contains(screens[0], "✓ 0 of") {
 		t.Errorf("a right answer gives\n%s\nand a wrong one\n%s", screens[0], screens[1])
