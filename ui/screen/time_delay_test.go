@@ -72,7 +72,8 @@ func TestStepByHandOffersTheReadiesOfAWholeElection(t *testing.T) {
 func TestATickTellsItsNewsBeforeHeartbeatsAndRepeats(t *testing.T) {
 	s := openWithDelay(t, 120, 35)
 	s.Press(".")
-	s.hasCaption("still lacks the answer")
+	s.Shows("MsgApp 2/5 x=1 after 2/4, commit 4 · arrived", "heartbeats and repeats ──")
+	s.Lacks("still lacks", "MsgApp commit 4", "MsgHeartbeat", " more ──")
 	s.Press(".")
 	s.Lacks("still lacks", "MsgApp commit 4")
 	s.Resize(80, 24)
@@ -80,8 +81,34 @@ func TestATickTellsItsNewsBeforeHeartbeatsAndRepeats(t *testing.T) {
 	s.Press(".")
 	s.Shows("kv  n1 n2 n3: x=1", "MsgApp · arrived")
 	s.Resize(200, 60)
-	if n := strings.Count(s.M.View(), "MsgAppResp ✓ up to 5 · in 1 tick"); n != 1 {
-		t.Errorf("the list has %d rows for equal answers:\n%s", n, s.M.View())
+	s.Lacks("MsgAppResp ✓ up to 5 · in 1 tick") // the leader knows that
+}
+
+func TestTheLaneOfAPutHasItsEntry(t *testing.T) {
+	s := openRingToTick(t, "cluster seed=11 delay=1")
+	s.pressTimes(15, ".")
+	s.Press("p", "enter", "enter", ".")
+	s.Shows("MsgApp x=1", "routine ──")
+	s.Lacks("commit 4", "ask again", "Hb")
+}
+
+func TestATickDoesNotRepeatTheCrashBeforeIt(t *testing.T) {
+	s := openWithDelay(t, 120, 35)
+	s.Press(".", ".", ".", "c")
+	s.Shows("5→4")
+	s.Press(".")
+	s.Lacks("has gone down", "5→4")
+	s.hasCaption("a heartbeat that it had sent before has still reached n1 and n2")
+}
+
+func TestALeaderThatHasSteppedDownSendsNoHeartbeats(t *testing.T) {
+	s := openRingToTick(t, "cluster seed=11 delay=1", "run 18 settled", "isolate 2", "run 25 settled", "heal")
+	s.Press(".", ".")
+	s.hasCaption("n2 has stepped down")
+	s.Shows("n1 → n2     MsgHeartbeat · arrived")
+	for range 2 {
+		s.Lacks("n2 → n1 n3", "── Hb")
+		s.Press(".")
 	}
 }
 

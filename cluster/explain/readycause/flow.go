@@ -25,6 +25,8 @@ type finding struct {
 	term uint64
 	// lasts reports whether the text is still true of a later progress. It is nil for a text about the past.
 	lasts func(view.Progress) bool
+	// awaited is the index whose answer the text misses, 0 for none. That is no news while the entry or the answer is in flight.
+	awaited uint64
 
 	isUrgent, isReport, explainsMessage bool
 }
@@ -47,7 +49,12 @@ const (
 // holdsIn reports whether a later view still has the term of the finding, and the progress that its text describes.
 func (x finding) holdsIn(v *view.View) bool {
 	n := v.Node(x.node)
-	if n == nil || !n.Up || n.Term != x.term {
+	isOnItsWay := func(m view.InFlight) bool {
+		isEntry := m.Type == raftpb.MsgApp && m.To == x.peer && len(m.Entries) > 0
+		isAnswer := m.Type == raftpb.MsgAppResp && m.From == x.peer && !m.Reject
+		return (isEntry || isAnswer) && m.Term == x.term && m.Index+uint64(len(m.Entries)) >= x.awaited
+	}
+	if n == nil || !n.Up || n.Term != x.term || x.awaited > 0 && slices.ContainsFunc(v.Messages, isOnItsWay) {
 		return false
 	}
 	p := n.ProgressOf(x.peer)
@@ -234,7 +241,7 @@ func (m move) explainHeartbeat(hasEntries bool) finding {
 	case !hasEntries:
 		x.text = say.New("%v still lacks the answer of %s for index %d, so it has queued an empty MsgApp to ask again.",
 			leader, peer, m.now.Log.Last())
-		x.rank, x.isUrgent, x.lasts = probeRank, false, m.isUnanswered
+		x.rank, x.isUrgent, x.lasts, x.awaited = probeRank, false, m.isUnanswered, m.now.Log.Last()
 	}
 	return x
 }

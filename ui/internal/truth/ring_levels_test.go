@@ -281,7 +281,7 @@ var ringEnded = regexp.MustCompile(`, (\d+) (arrived|lost)`)
 // countFaults checks the title of the list: the rows and "more" add up to its numbers. The rows of a tick stand for several
 // messages each, so there it compares the numbers with the events.
 func (p ringPicture) countFaults(title []string, unlisted int) []string {
-	more, ended := int(parseIndex(title[2])), 0
+	more, ended := int(parseIndex(title[2])+parseIndex(title[3])), 0
 	for _, found := range ringEnded.FindAllStringSubmatch(title[0], -1) {
 		ended += int(parseIndex(found[1]))
 	}

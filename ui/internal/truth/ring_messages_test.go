@@ -17,7 +17,7 @@ import (
 // This file reads the messages and the clients of the ring.
 
 var (
-	ringCount = regexp.MustCompile(`^.. (\d+) in flight.*?(?: (\d+) more ──)?$`)
+	ringCount = regexp.MustCompile(`^.. (\d+) in flight.*?(?: (?:(\d+) more)?(?:, )?(?:(\d+) (?:routine|heartbeats and repeats|heartbeat or repeat))? ──)?$`)
 	ringWave  = regexp.MustCompile(`^.(` + ringNodes + `) → (` + ringNodes + `) +(?:Msg)?(\w+…?) ?(.*?) ?(?:· (arrived|lost|dropped|in (\d+) ticks?)(?: in tick \d+)?)? *$`)
 )
 
@@ -45,7 +45,27 @@ func (p ringPicture) listFaults() (all []string) {
 	if title == nil {
 		return append(all, fmt.Sprintf("%d messages are in flight, and the list has no title", len(p.v.Messages)))
 	}
+	if news := slices.DeleteFunc(slices.Clone(unlisted), p.isRoutine); len(news) > int(parseIndex(title[2])) {
+		all = append(all, fmt.Sprintf("%v has no row, and is not routine: %q", news[0].Message, title[0]))
+	}
 	return append(all, p.countFaults(title, len(unlisted))...)
+}
+
+// isRoutine reports whether a message is a heartbeat, or has nothing that its receiver lacks or gets from an older message.
+func (p ringPicture) isRoutine(m view.InFlight) bool {
+	to := p.v.Node(m.To)
+	switch m.Type {
+	case raftpb.MsgHeartbeat, raftpb.MsgHeartbeatResp:
+		return true
+	case raftpb.MsgApp:
+		lacks := func(e raftpb.Entry) bool { return to.Log.Term(e.Index) != e.Term && e.Index > to.Log.Compacted }
+		return isUp(to) && m.Commit <= to.Commit && !slices.ContainsFunc(m.Entries, lacks)
+	case raftpb.MsgAppResp:
+		return isUp(to) && !m.Reject && m.Index <= progressOf(to, m.From).Match || slices.ContainsFunc(p.v.Messages, func(o view.InFlight) bool {
+			return o.ID != m.ID && o.Type == m.Type && o.From == m.From && o.To == m.To && o.Index == m.Index && o.Reject == m.Reject
+		})
+	}
+	return false
 }
 
 // takeListed reports whether a link has the message of a row. It removes one that is in flight from a list.

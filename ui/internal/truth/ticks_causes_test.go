@@ -34,6 +34,12 @@ func tickLifeChecks() checks {
 	started := func(s *statement) bool { return s.node(0).Up && s.tickHas(s.nodeID(0), view.Started) }
 	return checks{
 		"%v has started.": fact(started),
+		"The leader is down, but a heartbeat that it had sent before has still reached %s.": fact(func(s *statement) bool {
+			isLate := func(m *view.Message, _ *view.Node) bool {
+				return m.Type == raftpb.MsgHeartbeat && !isUp(s.v.Node(m.From))
+			}
+			return !slices.ContainsFunc(s.v.Nodes, leads) && s.eachNode(0, func(n *view.Node) bool { return s.tickDelivers(n.ID, isLate) })
+		}),
 		"%v has gone down, and has restarted from its disk.": fact(func(s *statement) bool { return started(s) && s.wentDownInTick(s.nodeID(0)) }),
 		"down":                       fact(func(s *statement) bool { return s.wentDownInTick(s.id) || s.tickHas(s.id, view.Started) }),
 		"The stall of %v has ended.": fact(func(s *statement) bool { return s.endsStallInTick(s.nodeID(0)) }),

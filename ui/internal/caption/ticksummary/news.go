@@ -214,6 +214,9 @@ func (s *Summary) heartbeats() *say.Text {
 	if beforeCut := slices.DeleteFunc(slices.Clone(reset), func(id view.NodeID) bool { return !isCut(id) }); len(beforeCut) > 0 {
 		return say.New("%v no longer reaches %s, but a heartbeat from before the cut has still arrived.", leader, list(beforeCut))
 	}
+	if late := s.where(s.hasLateHeartbeat); late != nil {
+		return say.New("The leader is down, but a heartbeat that it had sent before has still reached %s.", list(late))
+	}
 	if reset != nil {
 		return say.New("A heartbeat of %v has reset the election timer of %s.", leader, list(reset))
 	}
@@ -230,6 +233,11 @@ func (s *Summary) heartbeats() *say.Text {
 		return say.New("The heartbeat timer of %v is at %d of %d.", leader, n.HeartbeatElapsed, s.After.Timing.Heartbeat)
 	}
 	return nil
+}
+
+func (s *Summary) hasLateHeartbeat(r *Row) bool {
+	isSender := func(n *view.Node) bool { return n.ID == r.ResetBy.From && n.Down() }
+	return s.After.Leader() == 0 && r.ResetBy != nil && r.ResetBy.Type == raftpb.MsgHeartbeat && slices.ContainsFunc(s.After.Nodes, isSender)
 }
 
 // nearestTimeout names the voter that is nearest to its election timeout, and those with the same timer.

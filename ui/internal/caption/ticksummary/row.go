@@ -49,13 +49,9 @@ func (s *Summary) Changes(r *Row) (all []Change) {
 	return s.withTimers(r, all)
 }
 
-// HasLearnt reports whether the node has a new role, term, last entry or commit index. r can be nil.
-func (r *Row) HasLearnt() bool {
-	if r == nil {
-		return false
-	}
-	was, n := r.Was, r.Now
-	return r.Roles != nil || n.Term != was.Term || n.Commit != was.Commit || n.Log.Last() != was.Log.Last() || r.overwrote != nil
+// GaveWayTo reports whether a message of a peer has made the node step down. r can be nil.
+func (r *Row) GaveWayTo(peer view.NodeID) bool {
+	return r != nil && r.SteppedDown != nil && r.SteppedDown.Peer == peer
 }
 
 // HasTimers reports whether the node is up, and its timers are known.

@@ -130,7 +130,7 @@ func Update(nearby *Summary, kept *history.Kept, at int) *Summary {
 	if kept.Step(at).IsRecorded() {
 		return nil
 	}
-	s := Of(kept, Begin(kept, at), at)
+	s := Of(kept, afterCrashes(kept, Begin(kept, at), at), at)
 	switch tick := kept.Tick(s.After.Tick, at); {
 	case tick.IsOpen:
 		s.Phase = Open
@@ -159,6 +159,23 @@ func Begin(kept *history.Kept, at int) int {
 		}
 	}
 	return end
+}
+
+// afterCrashes moves the beginning of a summary past the crashes before its tick, which have had their own captions. One that
+// has cost an entry stays, and so does that of a node which runs again.
+func afterCrashes(kept *history.Kept, begin, at int) int {
+	now := kept.Step(at)
+	for i := begin + 1; kept.Step(min(i, at)).Tick < now.Tick && kept.Step(i).Kind == view.KindControl; i++ {
+		for _, r := range Of(kept, i-1, i).Rows {
+			if r.unsaved != nil {
+				return begin
+			}
+			if r.wentDown && now.View.Node(r.Now.ID).Down() {
+				begin = i
+			}
+		}
+	}
+	return begin
 }
 
 // PreviousEnd returns the last step before `at` in which a tick has ended, or else the oldest step.
@@ -197,7 +214,7 @@ func Of(kept *history.Kept, before, last int) *Summary {
 		s.Rows[i].explainCheck(kept)
 	}
 	for _, m := range s.After.Messages {
-		s.addMessage(m.Message, InFlight)
+		s.addMessage(s.After, m.Message, InFlight)
 	}
 	return s
 }
@@ -221,7 +238,7 @@ func (s *Summary) addStep(before *view.View, step *view.Step) {
 		r.addLife(before.Node(r.Now.ID), step.View.Node(r.Now.ID))
 	}
 	for i := range step.Events {
-		s.addEvent(step, &step.Events[i])
+		s.addEvent(before, step, &step.Events[i])
 	}
 	r, was, now := s.Row(step.Node), before.Node(step.Node), step.View.Node(step.Node)
 	if r == nil || !hasTimers(was) || !hasTimers(now) {
@@ -293,9 +310,9 @@ func (r *Row) isEndedBy(role view.Role, types ...raftpb.MessageType) bool {
 	return r.endedBy != nil && r.endedRole == role && slices.Contains(types, r.endedBy.Type)
 }
 
-func (s *Summary) addEvent(step *view.Step, e *view.Event) {
+func (s *Summary) addEvent(before *view.View, step *view.Step, e *view.Event) {
 	if m, isMessage := e.Subject.(*view.Message); isMessage && fates[e.Kind] != 0 {
-		s.addMessage(m, fates[e.Kind])
+		s.addMessage(before, m, fates[e.Kind])
 	}
 	r := s.Row(e.Node)
 	if e.Kind == view.Took {

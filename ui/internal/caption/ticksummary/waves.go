@@ -20,6 +20,8 @@ type Wave struct {
 	Peers []view.NodeID
 	// Count is the number of messages.
 	Count int
+	// News has the messages of each peer that are neither heartbeats nor repeats.
+	News map[view.NodeID][]*view.Message
 }
 
 // Fate is what has become of a message.
@@ -37,7 +39,8 @@ var fates = map[view.EventKind]Fate{view.Delivered: Delivered, view.Dropped: Los
 
 var answerTypes = []raftpb.MessageType{raftpb.MsgAppResp, raftpb.MsgHeartbeatResp, raftpb.MsgVoteResp, raftpb.MsgPreVoteResp}
 
-func (s *Summary) addMessage(m *view.Message, fate Fate) {
+// addMessage adds a message to its wave. v is the cluster before the message has ended.
+func (s *Summary) addMessage(v *view.View, m *view.Message, fate Fate) {
 	hub, peer, isAnswer := m.From, m.To, slices.Contains(answerTypes, m.Type)
 	if isAnswer {
 		hub, peer = peer, hub
@@ -46,13 +49,33 @@ func (s *Summary) addMessage(m *view.Message, fate Fate) {
 		return w.Hub == hub && w.Fate == fate && w.First.Type == m.Type && w.First.Reject == m.Reject
 	})
 	if i < 0 {
-		i, s.Waves = len(s.Waves), append(s.Waves, Wave{First: m, Fate: fate, Hub: hub, IsAnswer: isAnswer})
+		i, s.Waves = len(s.Waves), append(s.Waves, Wave{First: m, Fate: fate, Hub: hub, IsAnswer: isAnswer, News: map[view.NodeID][]*view.Message{}})
 	}
 	w := &s.Waves[i]
 	w.Count++
+	if !m.IsPlainHeartbeat() && !IsRepeat(v, m) {
+		w.News[peer] = append(w.News[peer], m)
+	}
 	if at, isKnown := slices.BinarySearch(w.Peers, peer); !isKnown {
 		w.Peers = slices.Insert(w.Peers, at, peer)
 	}
+}
+
+// IsRepeat reports whether the receiver of a MsgApp or of an acknowledgement knows all that the message says.
+func IsRepeat(v *view.View, m *view.Message) bool {
+	to := v.Node(m.To)
+	switch {
+	case to == nil || !to.Up || to.Term != m.Term || m.Partial || m.Reject:
+	case m.Type == raftpb.MsgAppResp:
+		return m.Index <= to.ProgressOf(m.From).Match
+	case m.Type == raftpb.MsgApp:
+		term, last := m.LogTerm, m.Index+uint64(len(m.Entries))
+		if len(m.Entries) > 0 {
+			term = m.Entries[len(m.Entries)-1].Term
+		}
+		return to.Log.Term(last) == term && m.Commit <= to.Commit
+	}
+	return false
 }
 
 // hasWave reports whether a node is the hub of a wave of one of the types.

@@ -28,7 +28,7 @@ func (p *picture) drawWords(lanes []lane) (excess int) {
 		hasRoom := isImportant || !p.isCrowded
 		isWanted := !p.plan.HasRays() || hasRoom && !p.isRepetition(l, worded) || p.isSelected(l.trip)
 		switch {
-		case p.sharesLine(l):
+		case p.sharesLine(l), l.isQuiet && !l.isLost():
 		case isWanted && p.drawWord(l, isImportant):
 			worded = append(worded, l)
 		case !p.plan.HasRays() && p.findExcess(lanes, i) >= 0:

@@ -60,7 +60,7 @@ var (
 	hollowHeads = [...]string{ringlayout.Right: "▷", ringlayout.Down: "▽", ringlayout.Left: "◁", ringlayout.Up: "△"}
 )
 
-// drawLanes draws the lanes that have room. Rays can cross. Lanes with right angles never do, and each has its word, so it
+// drawLanes draws the lanes that have room. Rays can cross. Lanes with right angles never do, and each has its word unless it is quiet. It
 // leaves out the least important ones until that holds, and until a remark on that has room. The list counts all messages.
 func (p *picture) drawLanes() {
 	lanes := p.chooseLanes()
@@ -179,7 +179,7 @@ func (p *picture) chooseLanes() (lanes []lane) {
 			taken = flying
 		}
 		w := way{p.indexOf(t.From), p.indexOf(t.To)}
-		if w.from >= 0 && w.to >= 0 && w.from != w.to && !taken.has(w) && !t.crossesCut {
+		if w.from >= 0 && w.to >= 0 && w.from != w.to && !taken.has(w) && !t.crossesCut && !p.needsNoLane(t) {
 			taken.add(w)
 			if t.isFlying() && t.rank != routine {
 				busy.add(w)
@@ -189,6 +189,18 @@ func (p *picture) chooseLanes() (lanes []lane) {
 	}
 	isInKnot := func(l lane) bool { return l.rank == silent && !p.plan.HasRays() && len(p.nodes) > maxAnsweringNodes }
 	return slices.DeleteFunc(lanes, func(l lane) bool { return isInKnot(l) || p.givesWay(l, flying, &busy) })
+}
+
+// needsNoLane reports whether a quiet message has arrived, or would mislead, or would take the lane of an entry. Rays have
+// room for both.
+func (p *picture) needsNoLane(t *trip) bool {
+	isEntry := func(o trip) bool { return o.From == t.From && o.To == t.To && p.isEntryOfTick(&o) }
+	return t.isQuiet && (t.Fate == traffic.Delivered || t.isFlying() && !p.plan.HasRays() && (t.isOutdated || slices.ContainsFunc(p.trips, isEntry)))
+}
+
+// isEntryOfTick reports whether a message has brought entries in the shown tick.
+func (p *picture) isEntryOfTick(t *trip) bool {
+	return p.Tick != nil && t.Fate == traffic.Delivered && len(t.LogEntries()) > 0
 }
 
 // maxAnsweringNodes is the most nodes whose usual answers in a tick have lanes. With more, only some of them could have one.
@@ -204,7 +216,7 @@ func (p *picture) givesWay(l lane, flying, busy *ways) bool {
 	if l.rank == news && !l.IsPlainHeartbeat() {
 		newer = busy
 	}
-	isOutdated := newer.has(l.way) || newer.has(l.back()) && !l.isLost()
+	isOutdated := newer.has(l.way) || newer.has(l.back()) && !l.isLost() && !p.isEntryOfTick(l.trip)
 	isOld := l.IsPast(p.Frame) || p.Tick != nil && !l.isFlying()
 	return isOld && l.rank != chosen && isOutdated
 }

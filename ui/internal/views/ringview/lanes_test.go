@@ -10,6 +10,7 @@ import (
 
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
+	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
@@ -149,14 +150,15 @@ func neighbours(cells, steps []spot) (all []spot) {
 	return all
 }
 
-// findTornLane returns what is wrong with the lanes, "" for nothing. It also counts the heads.
-func (d drawing) findTornLane(area grid.Rect) (fault string, heads int) {
+// findTornLane returns what is wrong with the lanes, "" for nothing. It also counts the heads. Only a lane to a routine head
+// may lack its word.
+func (d drawing) findTornLane(area grid.Rect, routine map[spot]bool) (fault string, heads int) {
 	for i := range area.W * area.H {
 		if at := (spot{i % area.W, i / area.W}); isHead(d.signs[at]) {
 			heads++
 			beside := slices.DeleteFunc([]spot{at.plus(west), at.plus(east)}, func(s spot) bool { return !d.isText(s) || d.signs[s] == ' ' })
 			isOfOther := slices.ContainsFunc(beside, func(s spot) bool { return d.isFollowed[s] })
-			if words, isWhole := d.follow(at); !isWhole || words != 1 {
+			if words, isWhole := d.follow(at); !isWhole || words > 1 || words == 0 && !routine[at] {
 				return fmt.Sprintf("the lane to %v has %d words; whole: %v", at, words, isWhole), heads
 			}
 			if isOfOther || slices.ContainsFunc(beside, func(s spot) bool { return !d.isFollowed[s] }) {
@@ -229,6 +231,23 @@ func TestEachLaneLeadsFromBoxToBoxWithOneWord(t *testing.T) {
 	}
 }
 
+// placesOfRoutine returns the places of the heartbeats, their answers and the repeats that are in flight after a tick.
+func placesOfRoutine(f *frame.Frame) map[spot]bool {
+	places := map[spot]bool{}
+	for i, m := range f.View().Messages {
+		isTwin := func(o view.InFlight) bool {
+			return o.From == m.From && o.To == m.To && o.Type == m.Type && o.Index == m.Index
+		}
+		isRoutine := m.IsPlainHeartbeat() || ticksummary.IsRepeat(f.View(), m.Message) || slices.ContainsFunc(f.View().Messages[:i], isTwin)
+		for _, a := range f.HitAreas {
+			if f.Tick != nil && isRoutine && a.Item.Kind == frame.Message && a.Item.Number == uint64(m.ID) {
+				places[spot{a.Rect.X, a.Rect.Y}] = true
+			}
+		}
+	}
+	return places
+}
+
 func checkLanes(t *testing.T, f *frame.Frame, script []string) (heads int) {
 	t.Helper()
 	for _, f.Level = range []ringlayout.Level{ringlayout.WithoutNumbers, ringlayout.WithNumbers} {
@@ -236,8 +255,9 @@ func checkLanes(t *testing.T, f *frame.Frame, script []string) (heads int) {
 			spec := Spec(f)
 			spec.W, spec.H = size[0], size[1]
 			plan, _ := ringlayout.Fit(spec)
+			f.HitAreas = nil
 			g := draw(f, spec.W, spec.H)
-			fault, count := readDrawing(g, plan.Ring).findTornLane(plan.Area)
+			fault, count := readDrawing(g, plan.Ring).findTornLane(plan.Area, placesOfRoutine(f))
 			if heads += count; fault != "" {
 				t.Errorf("%s, after %s:\n%s", fault, strings.Join(script, "; "), g.Render(grid.Plain()))
 			}

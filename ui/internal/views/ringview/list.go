@@ -17,7 +17,7 @@ import (
 func (p *picture) countSpareRows(clients int, notes []paint.Piece) int {
 	width, waves, network := p.plan.List.W-1, p.findWaves(p.plan.List.H), p.networkNotes()
 	needed := len(waves) + clients
-	if len(waves) > 0 {
+	if len(p.trips) > 0 {
 		_, network = p.formatTitle(network, waves, true)
 		needed++
 	}
@@ -116,11 +116,11 @@ func (p *picture) hasRowForClient(rows int) bool {
 	return rows > 0
 }
 
-// drawListTitle draws the title with the counts. "more" counts each message without a row.
+// drawListTitle draws the title with the counts. Its right end counts each message without a row.
 func (p *picture) drawListTitle(c grid.Canvas, title []paint.Piece, waves []wave, partition paint.Piece) {
 	all, listed := p.countFates(waves)
 	ended := p.formatEnded(all)
-	more := p.formatMore(all.sum() - listed.sum())
+	more := p.formatMore(all, listed, c.W()-paint.Width(title)-grid.Width(ended))
 	fits := func(title []paint.Piece) bool {
 		return paint.Width(title)+grid.Width(ended) <= paint.TitleRoom(c.W(), more)
 	}
@@ -152,15 +152,17 @@ func (p *picture) formatEnded(all fateCounts) (text string) {
 func (p *picture) countFates(waves []wave) (all, listed fateCounts) {
 	for i := range p.trips {
 		all.add(&p.trips[i], 1+p.trips[i].repeats)
+		all.news += len(p.trips[i].news)
 	}
 	for _, w := range waves {
 		listed.add(w.trip, w.count)
+		listed.news += w.newsCount
 	}
 	return all, listed
 }
 
 // fateCounts counts messages.
-type fateCounts struct{ flying, arrived, lost int }
+type fateCounts struct{ flying, arrived, lost, news int }
 
 func (c *fateCounts) add(t *trip, count int) {
 	switch {
@@ -256,18 +258,30 @@ func (p *picture) drawQuorumRow(notes []paint.Piece) []paint.Piece {
 func (p *picture) formatTitle(notes []paint.Piece, listed []wave, keepsCounts bool) (title, rest []paint.Piece) {
 	title = []paint.Piece{paint.In(paint.Title, p.F("%d in flight", len(p.View().Messages)))}
 	all, shown := p.countFates(listed)
-	room := paint.TitleRoom(p.plan.List.W, p.formatMore(all.sum()-shown.sum()))
+	room := paint.TitleRoom(p.plan.List.W, p.formatMore(all, shown, 0))
 	if keepsCounts {
 		room -= grid.Width(p.formatEnded(all))
 	}
 	return fillLine(title, notes, room)
 }
 
-func (p *picture) formatMore(count int) []paint.Piece {
-	if count == 0 {
+// formatMore counts the messages without a row. After a tick whose messages take time, the routine ones are not "more".
+func (p *picture) formatMore(all, listed fateCounts, width int) []paint.Piece {
+	more, news := all.sum()-listed.sum(), all.news-listed.news
+	switch routine := more - news; {
+	case more == 0:
 		return nil
+	case routine <= 0 || !p.hasFlightsAfterTick():
+		return []paint.Piece{paint.Label(p.F("%d more", more))}
+	case news > 0:
+		return []paint.Piece{paint.Label(p.F("%d more", news) + p.T(", ")), paint.In(paint.Faint, p.F("%d routine", routine))}
+	default:
+		long, short := p.Plural(routine, "1 heartbeat or repeat", "%d heartbeats and repeats"), p.F("%d routine", routine)
+		if grid.Width(long) > paint.TitleRoom(width, []paint.Piece{}) {
+			long = short
+		}
+		return []paint.Piece{paint.In(paint.Faint, long)}
 	}
-	return []paint.Piece{paint.Label(p.F("%d more", count))}
 }
 
 type rowCounts struct{ waves, clients, notes int }
@@ -291,7 +305,7 @@ func shareRows(rows int, wanted rowCounts) (got rowCounts) {
 // drawRows draws the waves and the first clients in two columns, and returns the number of their rows.
 func (p *picture) drawRows(c grid.Canvas, waves []wave, clients []traffic.Client, clientRows int) int {
 	const margins, usualRoute = 3, 10
-	p.sortByTime(waves)
+	sortByTime(waves)
 	x := usualRoute
 	for _, w := range waves {
 		x = max(x, grid.Width(p.formatRoute(w)))

@@ -71,7 +71,7 @@ func TestARingThatLacksAVoteSaysSo(t *testing.T) {
 				plan, _ := ringlayout.Fit(spec)
 				g := draw(f, spec.W, spec.H)
 				d := readDrawing(g, plan.Ring)
-				_, heads := d.findTornLane(plan.Area)
+				_, heads := d.findTornLane(plan.Area, nil)
 				text := g.Render(grid.Plain())
 				lacksLane := heads < countWaysOfVotes(f)
 				saysSo := strings.Contains(text, "some messages not drawn") || strings.Contains(text, "not all")

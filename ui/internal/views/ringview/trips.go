@@ -25,8 +25,12 @@ type trip struct {
 	isRare     bool
 	// isCause is set if the shown step has delivered the message, or if it has caused the shown Ready.
 	isCause bool
-	// isNamed is set if the caption of the tick is about its arrival. crossesCut is set if it has arrived over a link that is cut now.
+	// isNamed is set for a heartbeat that the caption is about. crossesCut is set if it has arrived over a link that is cut now.
 	isNamed, crossesCut bool
+	// news are those of its messages that are neither heartbeats nor repeats. Only the picture of a tick has them.
+	news []*view.Message
+	// isQuiet is set if it gets no word and no row. isOutdated is set for a heartbeat whose sender no longer leads.
+	isQuiet, isOutdated bool
 	// place is that of its word or its sign on the lane, empty if it has none.
 	place grid.Rect
 	// sequence orders the trips of a tick by their first messages. repeats counts the further messages of its kind in that
@@ -64,6 +68,9 @@ func (p *picture) shownTrips() []trip {
 			t.importance = math.MinInt
 		}
 	}
+	if p.trips = all; p.hasFlightsAfterTick() {
+		p.quieten(all)
+	}
 	slices.SortStableFunc(all, func(a, b trip) int {
 		return cmp.Or(cmp.Compare(a.order(), b.order()), cmp.Compare(a.importance, b.importance))
 	})
@@ -83,11 +90,16 @@ func (p *picture) appendFlights(all []trip) []trip {
 	flights := p.View().Messages
 	all = slices.Grow(all, len(flights))
 	namesHeartbeats := slices.ContainsFunc(all, func(t trip) bool { return t.isNamed && t.Type == raftpb.MsgHeartbeat })
-	for _, m := range flights {
+	for i, m := range flights {
+		isTwin := func(o view.InFlight) bool {
+			return o.From == m.From && o.To == m.To && o.Type == m.Type && m.Type == raftpb.MsgAppResp && hasSameContent(o.Message, m.Message)
+		}
 		t := trip{Trip: traffic.Trip{InFlight: m, Fate: traffic.Flying}, rank: waiting}
-		if m.IsPlainHeartbeat() || p.Tick != nil && isRepeat(p.View(), m.Message) {
+		if m.IsPlainHeartbeat() || p.Tick != nil && (ticksummary.IsRepeat(p.View(), m.Message) || slices.ContainsFunc(flights[max(i-maxSearched, 0):i], isTwin)) {
 			t.rank, t.isNamed = routine, namesHeartbeats && m.Type == raftpb.MsgHeartbeat
-		} else if p.Tick == nil && len(flights) <= maxSearched && (p.isSentNow(t) || p.isOfCurrentReady(t)) {
+		} else if p.Tick != nil {
+			t.news = []*view.Message{m.Message}
+		} else if len(flights) <= maxSearched && (p.isSentNow(t) || p.isOfCurrentReady(t)) {
 			t.rank = news
 		}
 		all = append(all, t)
@@ -95,21 +107,20 @@ func (p *picture) appendFlights(all []trip) []trip {
 	return all
 }
 
-// isRepeat reports whether the receiver of a MsgApp or of an acknowledgement knows all that the message says.
-func isRepeat(v *view.View, m *view.Message) bool {
-	to := v.Node(m.To)
-	switch {
-	case to == nil || !to.Up || to.Term != m.Term || m.Partial || m.Reject:
-	case m.Type == raftpb.MsgAppResp:
-		return m.Index <= to.ProgressOf(m.From).Match
-	case m.Type == raftpb.MsgApp:
-		term, last := m.LogTerm, m.Index+uint64(len(m.Entries))
-		if len(m.Entries) > 0 {
-			term = m.Entries[len(m.Entries)-1].Term
+// quieten takes the words and the rows from the routine messages of a tick that has news, and from the last heartbeats of a
+// leader that has stepped down. An entry that has arrived gets its name.
+func (p *picture) quieten(all []trip) {
+	hasNews := len(p.Tick.News()) > 0 || slices.ContainsFunc(all, func(t trip) bool { return t.news != nil })
+	for i := range all {
+		t := &all[i]
+		if t.Fate == traffic.Delivered && len(t.news) == 1 && len(t.news[0].LogEntries()) > 0 {
+			t.Message, t.rank = t.news[0], min(t.rank, news)
 		}
-		return to.Log.Term(last) == term && m.Commit <= to.Commit
+		from := p.View().Node(t.From)
+		t.isOutdated = t.Type == raftpb.MsgHeartbeat && from != nil && from.Up && from.Role != view.Leader
+		isRoutine := t.news == nil && (hasNews && (!t.isNamed || t.isFlying()) || t.isOutdated)
+		t.isQuiet = isRoutine && t.rank != chosen && p.Focus != frame.MessagesPane && !p.Unfolded
 	}
-	return false
 }
 
 func (p *picture) isOfCurrentReady(t trip) bool {
@@ -192,7 +203,7 @@ func crossingsOf(tick *ticksummary.Summary) (all []trip) {
 			}
 			if t.Fate == traffic.Delivered {
 				t.crossesCut = !traffic.IsOpen(tick.After.Links, t.From, t.To)
-				t.isNamed = isQuiet && t.Type == raftpb.MsgHeartbeat || !t.IsPlainHeartbeat() && tick.Row(t.To).HasLearnt()
+				t.isNamed = t.Type == raftpb.MsgHeartbeat && (isQuiet || tick.Row(t.To).GaveWayTo(t.From))
 			}
 			all = append(all, t)
 		}
@@ -214,7 +225,7 @@ func crossingOf(wave ticksummary.Wave, peer view.NodeID, step int) trip {
 	if wave.IsAnswer {
 		m.From, m.To = m.To, m.From
 	}
-	t := trip{Trip: traffic.Trip{InFlight: view.InFlight{Message: m}, Fate: traffic.Delivered, Ended: step}, rank: crossed}
+	t := trip{Trip: traffic.Trip{InFlight: view.InFlight{Message: m}, Fate: traffic.Delivered, Ended: step}, rank: crossed, news: wave.News[peer]}
 	if wave.Fate == ticksummary.Lost {
 		t.Fate = traffic.Lost
 	}

@@ -23,8 +23,8 @@ type wave struct {
 	*trip
 	// peers has the other end of each message.
 	peers []view.NodeID
-	// count is the number of its messages.
-	count int
+	// count is the number of its messages, and newsCount that of their news.
+	count, newsCount int
 }
 
 // ends returns the node that the messages of a wave share, and the other end of this one.
@@ -75,7 +75,7 @@ const lastTurn = 2
 // except for heartbeats.
 func (p *picture) turnOf(t *trip) int {
 	switch {
-	case p.hasFlightsAfterTick() && t.isNamed && !t.isFlying():
+	case p.hasFlightsAfterTick() && (t.isNamed || t.news != nil) && !t.isFlying():
 		return 1
 	case p.hasFlightsAfterTick() && t.rank == routine, !t.isUrgent():
 		return lastTurn
@@ -96,7 +96,7 @@ func (p *picture) findWaves(count int) (waves []wave) {
 	for turn := range lastTurn + 1 {
 		for i := range p.trips {
 			t := &p.trips[i]
-			if p.turnOf(t) != turn {
+			if t.isQuiet || p.turnOf(t) != turn {
 				continue
 			}
 			_, peer := t.ends()
@@ -106,9 +106,10 @@ func (p *picture) findWaves(count int) (waves []wave) {
 			case k >= 0 && !p.isSelected(t):
 				waves[k].peers = append(waves[k].peers, peer)
 				waves[k].count += 1 + t.repeats
+				waves[k].newsCount += len(t.news)
 			case p.Tick != nil && t.rank != chosen && slices.ContainsFunc(waves, isAlike): // the title counts a twin
 			case len(waves) < count:
-				waves = append(waves, wave{t, []view.NodeID{peer}, 1 + t.repeats})
+				waves = append(waves, wave{t, []view.NodeID{peer}, 1 + t.repeats, len(t.news)})
 			}
 		}
 	}
@@ -129,14 +130,10 @@ func (p *picture) countNeeded(waves []wave) int {
 }
 
 // sortByTime puts the messages that have ended first, in the order in which they have, and then the oldest in flight.
-// After a tick whose messages take time, all but its news come last.
-func (p *picture) sortByTime(waves []wave) {
+func sortByTime(waves []wave) {
 	end := func(w wave) int {
-		switch {
-		case p.hasFlightsAfterTick() && p.turnOf(w.trip) == lastTurn:
+		if w.isFlying() {
 			return math.MaxInt
-		case w.isFlying():
-			return math.MaxInt - 1
 		}
 		return w.Ended
 	}
