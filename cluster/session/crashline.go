@@ -91,6 +91,11 @@ func (b *branch) repeatUpToCrash() error {
 	return b.checkSameSteps(from, begin, step)
 }
 
+// restartsForCrash reports whether a command plans a crash in the first start of the current branch.
+func (s *Session) restartsForCrash(c command.Command, options []Option) bool {
+	return s.current != nil && s.current.plansFirstCrash(c) && !s.crashesInPast(c, options)
+}
+
 // startWithCrash is crashInFirstStart for the current branch, which gets another step 0.
 func (s *Session) startWithCrash(c command.Command) error {
 	if err := s.current.crashInFirstStart(c); err != nil || s.watch == nil {

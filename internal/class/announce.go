@@ -20,7 +20,7 @@ type knownSlide struct {
 // from their own screens, and closes each box, which would cover it.
 func (g *guest) announceQuestion(class *screen.Model, s *screen.Screens) {
 	w, m := class.Mode().Lesson(), s.Top()
-	if w == nil || m.Busy() || g.isReturning || g.reopens > 0 || g.afterLesson != nil {
+	if w == nil || m.Busy() || g.isBeingRestored() {
 		return
 	}
 	before, now := g.known, knownSlide{w.Lesson, w.Position, g.following[class].seen.ballot.rounds}
@@ -33,18 +33,23 @@ func (g *guest) announceQuestion(class *screen.Model, s *screen.Screens) {
 		return // the next update tries again
 	}
 	g.known = now
-	if isCalled && !hasJustCome { // else the box has the news about their place
-		class.CloseBoxes()
+	if isCalled && m != class && s.HasAside() {
+		class.ShowNote(m.F("the class has a question; after the answer, %s returns to your cluster", m.KeyOf(keyaction.Try)))
+	}
+	if hasJustCome { // a box has the news about their place
+		return
 	}
 	switch {
-	case isCalled && m != class && s.HasAside():
-		class.ShowNote(m.F("the class has a question; after the answer, %s returns to your cluster", m.KeyOf(keyaction.Try)))
-	case m != class && w.OpenTask() != nil && !hasJustCome:
+	case isCalled:
+		if class.CloseBoxes(); now.rounds != before.rounds {
+			class.ShowNote(m.T("the class votes again; answer again, or your first answer stands"))
+		}
+	case m != class && w.OpenTask() != nil:
 		m.ShowNote(m.F("the class has a new task; %s returns to it", m.KeyOf(keyaction.Quit)))
-	case isCalled && !hasJustCome && now.rounds != before.rounds:
-		class.ShowNote(m.T("the class votes again; answer again, or your first answer stands"))
 	}
 }
+
+func (g *guest) isBeingRestored() bool { return g.isReturning || g.reopens > 0 || g.afterLesson != nil }
 
 // askName asks a new guest without a key for their name, as soon as their screen is free.
 func (g *guest) askName(m *screen.Model) {

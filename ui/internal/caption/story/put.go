@@ -163,14 +163,9 @@ func (t *teller) application(o *summary.Operation, index uint64) *say.Text {
 	what, lead := written(o), t.lead
 	usual := t.foreseeable && t.savedByMajority(index)
 	has204 := o.NoWait || t.past.HasLate204(o.Request, t.at)
-	isElsewhere := func(n *view.Node) bool { return n != lead && n.Up && (n.Applied >= index || !t.has(n, index)) }
 	switch {
-	case lead.Applied >= index && usual && t.first(isElsewhere) != nil:
-		return say.New("%s is committed: a majority has saved it. %v has applied it.", what, lead.ID)
-	case lead.Applied >= index && usual:
-		return say.New("%s is committed: a majority has saved it. %v has applied it. The others apply it when they learn that it is committed.", what, lead.ID)
 	case lead.Applied >= index:
-		return say.New("%s is committed, and %v has applied it.", what, lead.ID)
+		return t.appliedByLeader(what, index, usual)
 	case usual && lead.Threads != nil && lead.Saved() < index:
 		return say.New("%s is committed: a majority has saved it, although %v has not. The leader applies it after its own save.", what, lead.ID)
 	case lead.StalledIn(view.ApplyLane) > 0:
@@ -198,4 +193,16 @@ func (t *teller) oldPutOnMajority() *summary.Operation {
 		return nil
 	}
 	return o
+}
+
+// appliedByLeader is application after the leader has applied the entry.
+func (t *teller) appliedByLeader(what string, index uint64, usual bool) *say.Text {
+	isElsewhere := func(n *view.Node) bool { return n != t.lead && n.Up && (n.Applied >= index || !t.has(n, index)) }
+	switch {
+	case !usual:
+		return say.New("%s is committed, and %v has applied it.", what, t.lead.ID)
+	case t.first(isElsewhere) != nil:
+		return say.New("%s is committed: a majority has saved it. %v has applied it.", what, t.lead.ID)
+	}
+	return say.New("%s is committed: a majority has saved it. %v has applied it. The others apply it when they learn that it is committed.", what, t.lead.ID)
 }

@@ -1,9 +1,8 @@
 package nodestate
 
 import (
-	"strconv"
-
 	"slices"
+	"strconv"
 
 	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
