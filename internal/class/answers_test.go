@@ -85,7 +85,9 @@ func TestHomeworkCountsTheAnswerFromBeforeItsResult(t *testing.T) {
 	anna.Enter("hand-in Anna", "walk poll")
 	anna.Press("3", "2", " ", "backspace", "1", " ", " ", "1", "2")
 	ben.Enter("walk poll")
-	ben.Press(" ", " ", "backspace", "1", " ", " ", "3") // he has read the first answer
+	ben.Press(" ", " ", "backspace", "1")
+	ben.Shows("your teacher does not get this answer")
+	ben.Press(" ", " ", "3")
 	ben.openStep(pollQuestions)
 	ben.Press(" ")
 	ben.openStep(1)

@@ -341,10 +341,15 @@ func TestTheTeacherLearnsOfChangesAndDamageBeforeTheQuestion(t *testing.T) {
 	if c.checkSaid("student 1 · Anna", "student 2 · no name yet"); strings.Contains(c.said, "warning") {
 		t.Errorf("the start says %s", c.said)
 	}
+	c.readAnswers()
+	answers := c.hall.answers
 	d.steps[1].changeMeaning(rand.New(rand.NewPCG(1, 1)))
 	c.lesson = d.parse(t)
 	c.restart()
 	c.checkSaid("the lesson has changed", `the question of "Fruit" has changed, so its votes are dropped`)
+	if answers.Name == "" || c.hall.answers.Name == answers.Name {
+		t.Errorf("the class goes on with the file %q, which has the dropped votes", answers.Name)
+	}
 
 	class, ben := string(c.hall.files.Class()), string(c.hall.files.Place("ben"))
 	if err := cmp.Or(os.Truncate(class, 20), os.Truncate(ben, 20)); err != nil {

@@ -35,6 +35,8 @@ func (h *Hall) restoreLedger(found foundClass) {
 		for _, v := range p.votes {
 			if q, choice := h.findVote(p.outlines, v); choice != 0 {
 				h.votes.restoreVote(q, p.number, choice)
+			} else {
+				h.answers = answersFile{} // the old file keeps this vote
 			}
 		}
 	}

@@ -200,8 +200,12 @@ func (h *Hall) isHomework(w *lessonstate.Walk) bool {
 // Answered casts an answer in the homework. It is final once the guest has seen the step's result.
 func (g *guest) Answered(m *screen.Model) {
 	w := m.Mode().Lesson()
-	if g.hall.isHomework(w) && !w.Passed(w.Step) && g.hall.votes.cast(askedIn(w), g.number, w.Answers[w.Step]) {
+	switch {
+	case !g.hall.isHomework(w):
+	case !w.Passed(w.Step) && g.hall.votes.cast(askedIn(w), g.number, w.Answers[w.Step]):
 		g.saveVote()
+	case g.hall.folder.Accepts():
+		m.ShowNote(m.T("you have seen the result, so your teacher does not get this answer"))
 	}
 }
 

@@ -42,13 +42,16 @@ func (b *Book) IDs(student string) map[string]string {
 // stableID matches the numbers and addresses that a spreadsheet shows as they are. Excel shortens a number with 12 digits.
 var stableID = regexp.MustCompile(`^([1-9]\d{0,10}|#\w+|\w[\w.-]*@[\w.-]+)$`)
 
+// numberLike matches the other IDs that a spreadsheet could read as a number or a date.
+var numberLike = regexp.MustCompile(`^\d[\w./-]*$`)
+
 // asID is grade.AsText without needless apostrophes, because a spreadsheet shows them, and a platform would not know such an ID.
 func asID(id string) string {
 	switch {
 	case id == "" || stableID.MatchString(id):
 		return id
-	case strings.Trim(id, "0123456789") == "":
-		return id + "\t" // it keeps the digits text, and is not seen
+	case numberLike.MatchString(id):
+		return id + "\t" // it keeps the cell text, and is not seen
 	}
 	return grade.AsText(id)
 }

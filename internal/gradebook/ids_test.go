@@ -9,6 +9,7 @@ func TestTheTableEndsWithTheIDsOfTheList(t *testing.T) {
 	for list, want := range map[string]string{
 		"Student,SIS User ID,ID,Login,Preferred name,alias\nAnna Li,00123,4711,7a@uni.edu,Ann,anni\nBo Wu,1234567890123456,1.2E+15,=bo,,\n": "SIS User ID,ID,Login\n" +
 			"Anna Li,0,,00123\t,4711,7a@uni.edu\nBo Wu,0,,1234567890123456\t,,'=bo\n",
+		"Student,ID\nAnna Li,01e5\nBo Wu,3-4\n":        "ID\nAnna Li,0,,01e5\t\nBo Wu,0,,3-4\t\n",
 		"Anna Li 0012345 ali@uni.edu\nBo Wu 4711000\n": "id,id 2\nAnna Li,0,,0012345\t,ali@uni.edu\nBo Wu,0,,4711000,\n",
 	} {
 		read, err := ParseList("list", list, nil)
