@@ -1,4 +1,4 @@
-# `make ci` runs all that CI runs. docs/dev/performance.md says how long each check takes.
+# `make ci` runs all that CI runs. docs/dev/performance.md says how long it takes.
 
 # RELEASE is the newest release.
 RELEASE = 90e240a9

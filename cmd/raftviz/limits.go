@@ -78,6 +78,7 @@ func runChild(ctx context.Context, limit time.Duration, stdout io.Writer, args .
 	var stderr bytes.Buffer
 	c := exec.CommandContext(limited, program, args...)
 	c.Stdout, c.Stderr = stdout, &stderr
+	c.Env = append([]string{"GOGC=400"}, os.Environ()...) // most children then end before their first collection
 	if _, err := c.StdinPipe(); err != nil { // see beChild
 		return err
 	}

@@ -61,7 +61,8 @@ func (p ringPicture) isRoutine(m view.InFlight) bool {
 		lacks := func(e raftpb.Entry) bool { return to.Log.Term(e.Index) != e.Term && e.Index > to.Log.Compacted }
 		return isUp(to) && m.Commit <= to.Commit && !slices.ContainsFunc(m.Entries, lacks)
 	case raftpb.MsgAppResp:
-		return isUp(to) && !m.Reject && m.Index <= progressOf(to, m.From).Match || slices.ContainsFunc(p.v.Messages, func(o view.InFlight) bool {
+		hasProgress := isUp(to) && progressOf(to, m.From) != nil
+		return hasProgress && !m.Reject && m.Index <= progressOf(to, m.From).Match || slices.ContainsFunc(p.v.Messages, func(o view.InFlight) bool {
 			return o.ID != m.ID && o.Type == m.Type && o.From == m.From && o.To == m.To && o.Index == m.Index && o.Reject == m.Reject
 		})
 	}

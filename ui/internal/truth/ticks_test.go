@@ -215,7 +215,8 @@ func tickLogChecks() checks {
 			return s.anyStep(1, s.at, func(step *view.Step) bool {
 				m := step.Message
 				isNamed := step.Kind == view.KindDeliver && m.Type == raftpb.MsgApp && m.To == s.nodeID(0) && m.Index == s.number(1)
-				return isNamed && hasEvent(step, func(e *view.Event) bool { return e.Kind == view.Rejected })
+				hasNoReason := step.Timing.Dropper == s.nodeID(0) // its recorded log has entries that raft lacks, so there is no event
+				return isNamed && (hasNoReason || hasEvent(step, func(e *view.Event) bool { return e.Kind == view.Rejected }))
 			})
 		}),
 		"%s and %d more": fact(func(s *statement) bool {
