@@ -79,7 +79,7 @@ func runChild(ctx context.Context, limit time.Duration, stdout io.Writer, args .
 	c := exec.CommandContext(limited, program, args...)
 	c.Stdout, c.Stderr = stdout, &stderr
 	c.Env = append([]string{"GOGC=400"}, os.Environ()...) // most children then end before their first collection
-	if _, err := c.StdinPipe(); err != nil { // see beChild
+	if _, err := c.StdinPipe(); err != nil {              // see beChild
 		return err
 	}
 	err = c.Run()
