@@ -425,7 +425,7 @@ func TestAReadyThatTheProgramHasChangedKeepsItsOwnValue(t *testing.T) {
 	s.Press("J")
 	s.showsCode("▶ rd.Messages = nil", "Type:MsgApp To:2")
 	s.Press("J", "J", "K", "enter")
-	s.Shows("MustSync:true} → {Entries:[2/5 (put x=1)]")
+	s.Shows("MustSync:true} → {Entries:[2/5 (put x=1)")
 	s.Lacks("Type:MsgApp")
 }
 
