@@ -206,7 +206,7 @@ func (g *guest) Show(m *screen.Model, f *frame.Frame) {
 	if g.hall.Presented() {
 		g.showClass(m, f)
 	}
-	if w := m.Mode().Lesson(); w != nil && w.Current() == nil && g.hall.isHomework(w) && g.hall.folder.Accepts() && w.Lesson.Questions() > 0 {
+	if w := m.Mode().Lesson(); w != nil && w.Current() == nil && g.hall.collectsAnswers(w) {
 		f.Lesson.Result = strings.TrimPrefix(f.Lesson.Result+"\n", "\n") + g.describeRecorded(m, w)
 	}
 	if g.needsWayBack() {

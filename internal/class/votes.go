@@ -197,7 +197,12 @@ func (h *Hall) isHomework(w *lessonstate.Walk) bool {
 	return slices.ContainsFunc(h.homework, func(l *walkthrough.Lesson) bool { return l.Key() == w.Lesson.Key() })
 }
 
-// Answered casts an answer in the homework. It is final once the guest has seen the step's result.
+// collectsAnswers reports whether the teacher gets a file with the answers in a homework.
+func (h *Hall) collectsAnswers(w *lessonstate.Walk) bool {
+	return h.isHomework(w) && h.folder.Accepts() && w.Lesson.Questions() > 0
+}
+
+// Answered records the guest's answer in a homework. They can change it until they have seen the step's result.
 func (g *guest) Answered(m *screen.Model) {
 	w := m.Mode().Lesson()
 	switch {

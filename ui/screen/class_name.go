@@ -14,7 +14,7 @@ import (
 // namePrompt asks a student for their name. It covers no question, and lets a vote pass until the name begins.
 type namePrompt struct{ promptLine }
 
-// AskName asks for the user's name, and gives it to set unless they skip that. After an error of set, the prompt stays open. It
+// AskName asks for the user's name, and calls set with it unless they skip that. If set fails, the prompt stays open. AskName
 // does nothing and reports false while the screen starts, is busy, or has another box.
 func (m *Model) AskName(set func(name string) error) bool {
 	if m.trace.len == 0 || m.Busy() || m.overlay != nil && m.overlay != overlay(m.home) {

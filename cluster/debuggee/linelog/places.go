@@ -49,7 +49,7 @@ func (t *Table) filesNamed(name string) (files []string) {
 	return files
 }
 
-// ShortPlace returns the line of a site with the shortest end of its path that SiteAt accepts.
+// ShortPlace returns the file and the line of a site. It shortens the path as far as it stays unique.
 func ShortPlace(t *Table, s *Site) view.Source {
 	parts := strings.Split(s.File, "/")
 	for i := len(parts) - 1; i > 0; i-- {
@@ -60,7 +60,7 @@ func ShortPlace(t *Table, s *Site) view.Source {
 	return s.Source
 }
 
-// HaltAt returns the Halt before the count-th run of a site's line.
+// HaltAt returns the plan to stop a process just before it runs a site's line for the count-th time.
 func HaltAt(s *Site, count int) wire.Halt { return wire.Halt{Place: s.code.Place, Count: count} }
 
 // IsCase reports whether the site is a case of a select. Its send or receive has happened when a goroutine gets there.

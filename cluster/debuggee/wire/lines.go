@@ -128,7 +128,7 @@ type Run struct {
 	Depth     int `json:"d,omitempty"`
 	// IsListed is set for a line. Other runs only bring values.
 	IsListed bool `json:"l,omitempty"`
-	// Nth counts the runs of the line in this process, also those that are not listed. Halts is set for the run of a Halt.
+	// Nth counts the runs of the line in this process, also those that are not listed. Halts is set if a planned crash stops this run.
 	Nth   int32 `json:"t,omitempty"`
 	Halts bool  `json:"h,omitempty"`
 	// LeftOut counts the lines since the last listed run.

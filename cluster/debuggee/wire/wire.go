@@ -96,7 +96,7 @@ type Command struct {
 	Connected []uint64 `json:",omitempty"`
 	// LaterSeconds is the time by which the program's clock is ahead of the real one. Each command has it.
 	LaterSeconds int `json:",omitempty"`
-	// Halt replaces an earlier one. IsHidden is set if the lines of the command do not count for it.
+	// Halt replaces the planned crash, unless it is nil. IsHidden is set if the lines that this command runs cannot trigger it.
 	Halt     *Halt `json:",omitempty"`
 	IsHidden bool  `json:",omitempty"`
 	// Port is the one for clients. PatienceMillis limits each wait for the program.

@@ -54,7 +54,9 @@ func (x finding) holdsIn(v *view.View) bool {
 		isAnswer := m.Type == raftpb.MsgAppResp && m.From == x.peer && !m.Reject
 		return (isEntry || isAnswer) && m.Term == x.term && m.Index+uint64(len(m.Entries)) >= x.awaited
 	}
-	if n == nil || !n.Up || n.Term != x.term || x.awaited > 0 && slices.ContainsFunc(v.Messages, isOnItsWay) {
+	isInSameTerm := n != nil && n.Up && n.Term == x.term
+	isAnswerComing := x.awaited > 0 && slices.ContainsFunc(v.Messages, isOnItsWay)
+	if !isInSameTerm || isAnswerComing {
 		return false
 	}
 	p := n.ProgressOf(x.peer)

@@ -172,7 +172,8 @@ func (q *question) whyNoEntry(n *view.Node, p view.Progress, index uint64) *say.
 	l := q.leader
 	carries := func(m *view.Message) bool { return m.To == n.ID && nodefacts.Carries(m, l, index) }
 	rejects := func(m *view.Message) bool {
-		return m.Type == raftpb.MsgAppResp && m.Reject && m.From == n.ID && m.To == l.ID && m.Term == l.Term
+		isToLeader := m.From == n.ID && m.To == l.ID && m.Term == l.Term
+		return isToLeader && m.Type == raftpb.MsgAppResp && m.Reject
 	}
 	return cmp.Or(
 		q.inFlight(carries, say.New(" with the entry")),

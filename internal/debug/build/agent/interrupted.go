@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// This file finds out whether the other goroutines rest. The program has one thread, so a goroutine is only in the middle of a
+// This file finds out whether it is safe to read a map. The program has one thread, so a goroutine is only in the middle of a
 // write if Go has interrupted it. It then counts as runnable.
 
 // uninterrupted is half of the time after which Go interrupts a goroutine: forcePreemptNS in its runtime.

@@ -53,7 +53,8 @@ func (s Situation) frameOfTick() view.NodeID {
 // other views, and the text of a lesson, are about the framed node.
 func (s Situation) showsNodeOfTick() bool {
 	hasReady := s.Page == frame.ClusterPage || s.Page == frame.ReadyPage
-	return s.isAboutTick() && hasReady && !s.Pinned && !s.Chosen && !s.InLesson
+	followsFrame := s.Pinned || s.Chosen || s.InLesson
+	return s.isAboutTick() && hasReady && !followsFrame
 }
 
 // nodeOfTick returns the node of the tick's most important Ready or event, or else frameOfTick. A node that is down has no Ready.

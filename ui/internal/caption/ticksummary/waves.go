@@ -64,8 +64,9 @@ func (s *Summary) addMessage(v *view.View, m *view.Message, fate Fate) {
 // IsRepeat reports whether the receiver of a MsgApp or of an acknowledgement knows all that the message says.
 func IsRepeat(v *view.View, m *view.Message) bool {
 	to := v.Node(m.To)
+	isInSameTerm := to != nil && to.Up && to.Term == m.Term
 	switch {
-	case to == nil || !to.Up || to.Term != m.Term || m.Partial || m.Reject:
+	case !isInSameTerm || m.Partial || m.Reject:
 	case m.Type == raftpb.MsgAppResp:
 		return m.Index <= to.ProgressOf(m.From).Match
 	case m.Type == raftpb.MsgApp:

@@ -168,7 +168,9 @@ func hasFsyncedWAL(steps []*view.Step) bool {
 	hasSaved := false
 	for _, s := range steps {
 		for _, e := range s.Events {
-			if hasSaved = hasSaved || e.Kind == view.SavedWAL; hasSaved && e.Synced && (e.Kind == view.SavedWAL || e.Kind == view.SavedSnapshot) {
+			hasSaved = hasSaved || e.Kind == view.SavedWAL
+			isFsync := e.Synced && (e.Kind == view.SavedWAL || e.Kind == view.SavedSnapshot)
+			if hasSaved && isFsync {
 				return true
 			}
 		}
