@@ -140,7 +140,7 @@ func (s *Student) SetName(name string) error {
 	}
 	if s.name != "" && s.askedRename != name {
 		s.askedRename = name
-		return say.Errorf("your name is %s; if you repeat the command, your earlier solutions count for %s", s.name, name)
+		return say.Errorf("your name is %s; if you enter the new one again, your earlier solutions count for %s", s.name, name)
 	}
 	s.rename(name)
 	return nil
@@ -154,7 +154,7 @@ func (s *Student) confirmName(name string) error {
 		return nil
 	}
 	s.askedName = name
-	return say.Errorf("the name %s is in use; if that is you, repeat the command; if not, add a number", name)
+	return say.Errorf("the name %s is in use; if that is you, enter it again; if not, add a number", name)
 }
 
 // isNameOfOther reports whether another place or its file has a name.
