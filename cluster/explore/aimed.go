@@ -181,7 +181,7 @@ func (r *aimedRun) strike(t raftpb.MessageType) {
 	})
 	switch {
 	case m == nil:
-	case r.Faults.any(Messages|Loss) && r.chance.OneIn(5):
+	case r.Faults.Any(Messages|Loss) && r.chance.OneIn(5):
 		r.do("drop #%d", m.ID)
 	default:
 		r.do("deliver #%d", m.ID)
@@ -196,7 +196,7 @@ const maxStages, maxAsyncStages = 4, 7
 
 // interrupt lets a node run some stages of its Ready. Then the node crashes and restarts.
 func (r *aimedRun) interrupt(id view.NodeID) {
-	if !r.Faults.any(Crash|Power) || id == 0 {
+	if !r.Faults.Any(Crash|Power) || id == 0 {
 		return
 	}
 	most := maxStages

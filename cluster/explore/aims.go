@@ -19,7 +19,7 @@ type aim struct {
 	episode  func(*aimedRun)
 }
 
-func (a *aim) isPossible(allowed Faults) bool { return a.needs == 0 || allowed.any(a.needs) }
+func (a *aim) isPossible(allowed Faults) bool { return a.needs == 0 || allowed.Any(a.needs) }
 
 var (
 	atPuts    = aim{0, 1, (*aimedRun).interruptPut}
@@ -73,7 +73,7 @@ func (r *aimedRun) interruptReplication() {
 	} else {
 		r.strike(raftpb.MsgApp)
 	}
-	if r.Faults.any(Elections) && r.chance.OneIn(2) {
+	if r.Faults.Any(Elections) && r.chance.OneIn(2) {
 		r.campaign()
 	} else {
 		r.heartbeat()
@@ -95,10 +95,10 @@ func (r *aimedRun) interruptSnapshot() {
 // without calls do while a node is cut off or down. If the faults allow neither, the node takes part.
 func (r *aimedRun) without(id view.NodeID, do func()) {
 	switch {
-	case r.Faults.any(Partition):
+	case r.Faults.Any(Partition):
 		r.do("isolate %d", id)
 		defer r.do("heal")
-	case r.Faults.any(Crash | Power):
+	case r.Faults.Any(Crash | Power):
 		r.do("crash %d%s", id, r.power())
 		defer r.do("restart %d", id)
 	}
@@ -139,7 +139,7 @@ func (r *aimedRun) changeMembers() {
 	} else {
 		change()
 	}
-	if r.Faults.any(Partition) && (r.judge.passSymptoms || c.OneIn(2)) {
+	if r.Faults.Any(Partition) && (r.judge.passSymptoms || c.OneIn(2)) {
 		r.divide()
 	}
 }
@@ -150,7 +150,7 @@ func (r *aimedRun) divide() {
 	r.flush()
 	for _, group := range r.lab.View().Links.Groups {
 		id := group[r.chance.Below(len(group))]
-		if !engine.IsLeader(r.lab.Node(id)) && r.Faults.any(Elections) {
+		if !engine.IsLeader(r.lab.Node(id)) && r.Faults.Any(Elections) {
 			r.do("campaign %d", id)
 			r.settle()
 		}
@@ -166,14 +166,14 @@ func (r *aimedRun) divide() {
 // meanwhile, and one follower can miss its entries. In the end the thread continues, or the node crashes with what is in its queue.
 func (r *aimedRun) workWhileStalled() {
 	c, id := r.chance, r.anyNode(engine.IsUp)
-	campaigns := r.Faults.any(Elections) && c.OneIn(2)
+	campaigns := r.Faults.Any(Elections) && c.OneIn(2)
 	r.do("stall %d 1 lane=%v", id, r.anyThread())
 	var first *view.Message // the first entries that the node sends as leader
 	if campaigns {
 		r.do("campaign %d", id)
 		first = r.walk(func(m *view.Message) bool { return m.Type == raftpb.MsgApp })
 	}
-	if first != nil && r.Faults.any(Messages|Loss) && c.OneIn(2) {
+	if first != nil && r.Faults.Any(Messages|Loss) && c.OneIn(2) {
 		r.do("drop #%d", first.ID)
 		r.without(first.To, func() {
 			r.putSome()
@@ -182,7 +182,7 @@ func (r *aimedRun) workWhileStalled() {
 	} else {
 		r.anyAim().episode(r)
 	}
-	if r.Faults.any(Crash|Power) && c.OneIn(2) {
+	if r.Faults.Any(Crash|Power) && c.OneIn(2) {
 		r.crashAndRestart(id)
 	}
 	r.do("tick %d", id) // it ends the stall

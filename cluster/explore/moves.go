@@ -39,7 +39,7 @@ var moves = []move{
 // power returns the end of a crash command: " power" if the machine loses power, or "" if only the
 // process is killed. If the options have both kinds, it chooses one.
 func (s *schedule) power() string {
-	if s.Faults.any(Power) && (!s.Faults.any(Crash) || s.chance.OneIn(2)) {
+	if s.Faults.Any(Power) && (!s.Faults.Any(Crash) || s.chance.OneIn(2)) {
 		return " power"
 	}
 	return ""
@@ -91,7 +91,7 @@ func (s *schedule) crashSeveral() {
 	for _, id := range down {
 		s.add("restart %d", id)
 	}
-	if len(down) > 0 && s.Faults.any(Elections) {
+	if len(down) > 0 && s.Faults.Any(Elections) {
 		s.add("campaign %d", down[s.chance.Below(len(down))])
 	}
 }
@@ -114,7 +114,7 @@ func (s *schedule) makeFollowerLag() {
 // stepOrCrash makes one step. If a node is processing a snapshot, it sometimes crashes this node
 // instead.
 func (s *schedule) stepOrCrash() {
-	if id := s.anyNode(hasSnapshot); id != 0 && s.Faults.any(Crash|Power) && s.chance.OneIn(4) {
+	if id := s.anyNode(hasSnapshot); id != 0 && s.Faults.Any(Crash|Power) && s.chance.OneIn(4) {
 		s.crashAndRestart(id)
 		return
 	}
@@ -213,7 +213,7 @@ func (s *schedule) link() {
 	if c.OneIn(2) {
 		name = s.anyLink()
 	}
-	if s.Faults.any(Delay) && (!s.Faults.any(Loss) || c.OneIn(2)) {
+	if s.Faults.Any(Delay) && (!s.Faults.Any(Loss) || c.OneIn(2)) {
 		low := c.Below(3)
 		s.add("link %s delay=%d..%d", name, low, low+c.Below(3))
 	} else {
@@ -234,7 +234,7 @@ func (s *schedule) message() {
 		which += " " + m.Type.String()
 	}
 	switch {
-	case s.Faults.any(Delay) && (!s.Faults.any(Messages) || c.OneIn(4)):
+	case s.Faults.Any(Delay) && (!s.Faults.Any(Messages) || c.OneIn(4)):
 		s.add("delay %s %d", which, c.Between(1, 2*s.election))
 	case c.OneIn(3):
 		s.add("drop %s", which)
@@ -253,7 +253,7 @@ func (s *schedule) campaignTwice() {
 	s.campaign()
 	s.campaign()
 	s.steps(2, 25)
-	if s.Faults.any(Crash|Power) && s.chance.OneIn(2) {
+	if s.Faults.Any(Crash|Power) && s.chance.OneIn(2) {
 		s.crashAndRestart(s.anyNode(engine.IsUp))
 		s.steps(2, 25)
 	}

@@ -103,26 +103,26 @@ type Faults uint16
 // The kinds of faults.
 const (
 	// Crash kills processes, at once or before a stage, and restarts them.
-	Crash = Faults(engine.Crash)
+	Crash Faults = 1 << iota
 	// Power makes the machine of a node lose power, so data without fsync is lost.
-	Power = Faults(engine.Power)
+	Power
 	// Disk makes a write fail.
-	Disk = Faults(engine.Disk)
+	Disk
 	// Partition cuts links, isolates nodes and splits the cluster.
-	Partition = Faults(engine.Partition)
+	Partition
 	// Loss makes links lose messages.
-	Loss = Faults(engine.Loss)
+	Loss
 	// Delay delays links and messages.
-	Delay = Faults(engine.Delay)
+	Delay
 	// Messages drops, duplicates and reorders single messages.
-	Messages = Faults(engine.Messages)
+	Messages
 	// Elections makes nodes campaign, transfer leadership and time out early.
-	Elections = Faults(engine.Elections)
+	Elections
 	// Members adds, promotes and removes nodes.
-	Members = Faults(engine.Members)
+	Members
 	// Replay keeps copies of messages, and delivers them to a leader that was cut off and replaced. It is not one of
 	// AllFaults, because raft 3.5 itself answers a stale read then.
-	Replay = Faults(engine.Replay)
+	Replay
 
 	AllFaults = Members<<1 - 1
 )
@@ -159,5 +159,5 @@ func (f Faults) String() string {
 	return strings.Join(names, ",")
 }
 
-// any reports whether the set has at least one of the kinds.
-func (f Faults) any(kinds Faults) bool { return f&kinds != 0 }
+// Any reports whether the set has at least one of the kinds.
+func (f Faults) Any(kinds Faults) bool { return f&kinds != 0 }

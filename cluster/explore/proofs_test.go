@@ -11,7 +11,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
-	"raftviz/cluster/explore"
+	"raftviz/cluster/explore/can"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/session"
@@ -80,13 +80,13 @@ func (q question) verify(t testing.TB, script []string) {
 }
 
 // ask searches, and verifies a yes.
-func (q question) ask(t testing.TB, seed uint64) explore.Answer {
+func (q question) ask(t testing.TB, seed uint64) can.Answer {
 	t.Helper()
 	s := q.after(t)
 	defer s.Close()
-	asked := explore.Question{Admits: func(c command.Command, faults int) bool { return command.Admit(q.args, c, faults) == nil }}
+	asked := can.Question{Seed: seed, Admits: func(c command.Command, faults int) bool { return command.Admit(q.args, c, faults) == nil }}
 	asked.Wanted, asked.Before = command.Question(q.args)
-	answer, err := s.Ask(asked.WithSeed(seed))
+	answer, err := s.Ask(asked)
 	if err != nil {
 		t.Fatalf("%s: %v", q.name, err)
 	}

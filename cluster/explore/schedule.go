@@ -41,12 +41,12 @@ func newSchedule(o Options, seed uint64) *schedule {
 	s := &schedule{Options: o, chance: random.NewStream(seed), calm: 1}
 	for _, m := range moves {
 		for range m.weight {
-			if o.Faults.any(m.kinds) {
+			if o.Faults.Any(m.kinds) {
 				s.faults = append(s.faults, m.do)
 			}
 		}
 	}
-	if o.isAsync() && o.Faults.any(stalls) {
+	if o.isAsync() && o.Faults.Any(stalls) {
 		s.faults = append(s.faults, slices.Repeat([]func(*schedule){(*schedule).stallThread}, stallWeight)...)
 	}
 	s.setUp(seed)
@@ -65,7 +65,7 @@ func (s *schedule) setUp(seed uint64) {
 	if c.OneIn(4) {
 		line += " checkquorum=true"
 	}
-	if s.Faults.any(Delay) && c.OneIn(4) {
+	if s.Faults.Any(Delay) && c.OneIn(4) {
 		line += fmt.Sprintf(" delay=%d", c.Between(1, 2))
 	}
 	s.start(line, 2)

@@ -5,7 +5,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
-	"raftviz/cluster/explore"
+	"raftviz/cluster/explore/can"
 	"raftviz/cluster/session"
 )
 
@@ -18,7 +18,7 @@ func (a *Attempt) NextMove() (string, error) {
 		return "", nil
 	}
 	used := faultsIn(slices.DeleteFunc(moves, func(m session.Move) bool { return m.First > at }))
-	answer, err := a.on.Ask(explore.Question{Rules: &explore.Rules{
+	answer, err := a.on.Ask(can.Question{Rules: &can.Rules{
 		Admits:   func(c command.Command, faults int) bool { return a.task.Limits.Admit(c, used+faults) == nil },
 		NewJudge: a.progress.judgeOfTry,
 		Known:    [][]command.Command{a.way, a.task.acts()},
@@ -41,7 +41,7 @@ func (a *Attempt) NextMove() (string, error) {
 }
 
 // judgeOfTry returns a judge that goes on from a copy of p.
-func (p progress) judgeOfTry() explore.Judge {
+func (p progress) judgeOfTry() can.Judge {
 	copied := p.cloneAt(never)
 	return func(lab *cluster.Lab, step int) (isReached, isMissed bool, err error) {
 		err = copied.see(lab, step)

@@ -8,7 +8,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
-	"raftviz/cluster/explore"
+	"raftviz/cluster/explore/can"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -28,7 +28,7 @@ func (s *Session) can(b *branch, a command.Args) (say.Sayer, error) {
 	if err := cmp.Or(b.checkReplayable("can"), b.lab.CheckGiven()); err != nil {
 		return nil, err
 	}
-	var q explore.Question
+	var q can.Question
 	q.Wanted, q.Before = command.Question(a)
 	if no := b.refute(q.Wanted, q.Before); no != nil {
 		return no, nil
@@ -62,7 +62,7 @@ func (s *Session) can(b *branch, a command.Args) (say.Sayer, error) {
 }
 
 // notFound returns the output of a search that has given up.
-func notFound(answer explore.Answer, from *view.View, lab *cluster.Lab) say.Sayer {
+func notFound(answer can.Answer, from *view.View, lab *cluster.Lab) say.Sayer {
 	givenTerm, present := lab.Given().LastTerm(), strings.Fields(command.Setup(lab.Settings()).Full())
 	isMissing := func(setting string) bool { return !slices.Contains(present, setting) }
 	var l say.Lines
@@ -85,7 +85,7 @@ func notFound(answer explore.Answer, from *view.View, lab *cluster.Lab) say.Saye
 
 // Ask searches from the shown step. It sets q.Start, q.StartTry and q.Progress. The function that Progress has set gets
 // the number of the try.
-func (s *Session) Ask(q explore.Question) (explore.Answer, error) {
+func (s *Session) Ask(q can.Question) (can.Answer, error) {
 	current := 1
 	q.Progress = func(try int) error {
 		current = try
@@ -94,7 +94,7 @@ func (s *Session) Ask(q explore.Question) (explore.Answer, error) {
 	check := func() error { return q.Progress(current) }
 	q.Start = func() (*cluster.Lab, error) { return s.scratchLab(s.Lab().StartAgain, check) }
 	q.StartTry = func() (*cluster.Lab, error) { return s.scratchLab(s.Lab().StartInMemory, check) }
-	return explore.Ask(q, s.View())
+	return can.Ask(q, s.View())
 }
 
 // namesComment returns a comment with the name for each number in a script, "" if the nodes have no names.

@@ -9,6 +9,7 @@ import (
 
 	"raftviz/cluster/debuggee"
 	"raftviz/cluster/explore"
+	"raftviz/cluster/explore/programsearch"
 	"raftviz/cluster/say"
 )
 
@@ -36,7 +37,7 @@ func (s *Session) exploreProgram(name string, runs int) (say.Sayer, error) {
 	return Explored{Sayer: say.Line("%s", story), Harm: story, Title: bug.Title, Story: &explore.Story{Sentences: bug.Story}, Runs: result.Runs}, nil
 }
 
-func withoutBug(r explore.ProgramResult) say.Sayer {
+func withoutBug(r programsearch.Result) say.Sayer {
 	var l say.Lines
 	l.Paragraph(say.New("Nothing was found in %d runs. This is no proof.", r.Runs))
 	l.Paragraph(say.New("The runs had %s.", r.Tried))
@@ -51,20 +52,18 @@ func withoutBug(r explore.ProgramResult) say.Sayer {
 
 // firstBug searches the program until it has a bug. The function that Progress has set gets the number of runs. While a finding
 // is shortened, it gets the number of attempts, with an unknown total.
-func (s *Session) firstBug(runs int) (bug *explore.Bug, result explore.ProgramResult, err error) {
+func (s *Session) firstBug(runs int) (bug *programsearch.Bug, result programsearch.Result, err error) {
 	var ended, attempts atomic.Int64
-	o := explore.ProgramOptions{
-		Options: explore.Options{
-			Nodes: s.current.lab.Settings().Nodes, Steps: exploredProgramSteps, Faults: explore.ProgramFaults,
-			Seed: 1, Seeds: runs, Workers: min(runtime.NumCPU(), explore.ProgramWorkers),
-		},
+	o := programsearch.Options{
+		Nodes: s.current.lab.Settings().Nodes, Steps: exploredProgramSteps, Faults: programsearch.Faults,
+		Seed: 1, Seeds: runs, Workers: min(runtime.NumCPU(), programsearch.DefaultWorkers),
 		Requests: s.current.ownRequests(), OnlyFirst: true,
 		Learnt: func([]*say.Text) error { return nil },
-		Found: func(b *explore.Bug) error {
+		Found: func(b *programsearch.Bug) error {
 			bug = b
 			return nil
 		},
-		Worked: func(r explore.ProgramResult) error {
+		Worked: func(r programsearch.Result) error {
 			ended.Store(int64(r.Runs))
 			attempts.Add(int64(min(r.Shortening, 1)))
 			return nil
@@ -77,7 +76,7 @@ func (s *Session) firstBug(runs int) (bug *explore.Bug, result explore.ProgramRe
 		return s.reportProgress(int(ended.Load()), runs)
 	}
 	search := func(ctx context.Context) {
-		if result, err = explore.SearchProgram(ctx, s.program, o); err == nil {
+		if result, err = programsearch.Search(ctx, s.program, o); err == nil {
 			err = ctx.Err()
 		}
 	}
@@ -96,7 +95,7 @@ func (b *branch) ownRequests() (all []string) {
 		if a := d.command.Whole().Args; a["METHOD"] != nil {
 			body, _ := debuggee.BodyOf(a) // the command has run
 			request := strings.Join([]string{a.Text("METHOD"), a.Text("PATH"), body}, " ")
-			if explore.CheckRequest(request) == nil && !slices.Contains(all, request) {
+			if programsearch.CheckRequest(request) == nil && !slices.Contains(all, request) {
 				all = append(all, request)
 			}
 		}

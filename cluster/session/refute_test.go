@@ -9,7 +9,7 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/condition"
-	"raftviz/cluster/explore"
+	"raftviz/cluster/explore/can"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -165,8 +165,8 @@ func questionsAbout(r *rand.Rand, n *view.Node) []string {
 }
 
 // search runs the search of "can" without the proof.
-func search(t *testing.T, s *Session, question string) explore.Answer {
-	q := explore.Question{Admits: func(command.Command, int) bool { return true }}
+func search(t *testing.T, s *Session, question string) can.Answer {
+	q := can.Question{Admits: func(command.Command, int) bool { return true }}
 	q.Wanted, q.Before = conditionsOf(t, question)
 	answer, err := s.Ask(q)
 	if err != nil {
@@ -260,7 +260,7 @@ func BenchmarkProof(b *testing.B) {
 func TestNotFoundSaysWhatMayHaveHiddenTheWay(t *testing.T) {
 	s := newSession(t, "cluster", "given 1 log=1,1,2,2", "given 2 log=1,1")
 	const want = "No try has elected a leader up to term 2"
-	if got := say.English(notFound(explore.Answer{}, s.View(), s.Lab())); !strings.Contains(got, want) {
+	if got := say.English(notFound(can.Answer{}, s.View(), s.Lab())); !strings.Contains(got, want) {
 		t.Errorf("the answer is\n%s\nwant %q", got, want)
 	}
 }
@@ -268,7 +268,7 @@ func TestNotFoundSaysWhatMayHaveHiddenTheWay(t *testing.T) {
 func TestNotFoundNamesOnlyASettingThatIsMissing(t *testing.T) {
 	for setup, isNamed := range map[string]bool{"cluster": true, "cluster msgsize=0": false} {
 		s := newSession(t, setup, "violate commit-old-term")
-		if got := say.English(notFound(explore.Answer{}, s.View(), s.Lab())); strings.Contains(got, "msgsize=0") != isNamed {
+		if got := say.English(notFound(can.Answer{}, s.View(), s.Lab())); strings.Contains(got, "msgsize=0") != isNamed {
 			t.Errorf("%s: the answer is\n%s", setup, got)
 		}
 	}

@@ -16,7 +16,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftviz/cluster"
-	"raftviz/cluster/explore"
+	"raftviz/cluster/explore/programsearch"
 	"raftviz/cluster/say"
 	"raftviz/ui/config"
 	"raftviz/ui/lang"
@@ -76,16 +76,16 @@ func (e *exploration) checkForProgram(c *cobra.Command) error {
 		return err
 	}
 	if !given("faults") {
-		e.Faults = explore.ProgramFaults
+		e.Faults = programsearch.Faults
 	}
-	if impossible := e.Faults &^ explore.ProgramFaults; impossible != 0 {
-		return say.Errorf("explore: --faults: a program cannot get %s; allowed are %s", impossible.String(), explore.ProgramFaults.String())
+	if impossible := e.Faults &^ programsearch.Faults; impossible != 0 {
+		return say.Errorf("explore: --faults: a program cannot get %s; allowed are %s", impossible.String(), programsearch.Faults.String())
 	}
 	if !given("workers") {
-		e.Workers = min(e.Workers, explore.ProgramWorkers)
+		e.Workers = min(e.Workers, programsearch.DefaultWorkers)
 	}
 	for _, request := range e.ownRequests {
-		if err := explore.CheckRequest(request); err != nil {
+		if err := programsearch.CheckRequest(request); err != nil {
 			return say.Errorf("explore: --request: %w", err)
 		}
 	}
@@ -113,13 +113,16 @@ func (p *programExploration) run(ctx context.Context) error {
 	return s.exitError(err)
 }
 
-func (p *programExploration) search(ctx context.Context) (explore.ProgramResult, error) {
+func (p *programExploration) search(ctx context.Context) (programsearch.Result, error) {
 	endWork := func() {}
 	built := func() { endWork = showWork(p.in.F("trying %s without faults", p.target.dir)) }
 	defer func() { endWork() }()
 	timeIsOver := make(chan struct{})
-	o := explore.ProgramOptions{Options: p.Options, Requests: p.ownRequests, Enough: timeIsOver, Worked: p.showProgress}
-	o.Found = func(b *explore.Bug) error {
+	o := programsearch.Options{
+		Nodes: p.Nodes, Steps: p.Steps, Seed: p.Seed, Seeds: p.Seeds, Workers: p.Workers, Faults: p.Faults, Safety: p.Safety,
+		Requests: p.ownRequests, Enough: timeIsOver, Worked: p.showProgress,
+	}
+	o.Found = func(b *programsearch.Bug) error {
 		endWork()
 		return p.keepBug(b)
 	}
@@ -171,7 +174,7 @@ func (p *programExploration) printLearnt(learnt []*say.Text) error {
 	return cmp.Or(errs...)
 }
 
-func (p *programExploration) showProgress(r explore.ProgramResult) error {
+func (p *programExploration) showProgress(r programsearch.Result) error {
 	if p.bar == nil {
 		return nil
 	}
@@ -191,7 +194,7 @@ func (p *programExploration) clearBar() {
 }
 
 // keepBug writes the script of a bug, and prints its story.
-func (p *programExploration) keepBug(b *explore.Bug) (err error) {
+func (p *programExploration) keepBug(b *programsearch.Bug) (err error) {
 	f := &finding{
 		Seed: b.Seed, Kind: b.Kind, Node: int(b.Node), Text: say.English(say.Join(b.Story, " ")), Commands: len(b.Lines),
 		Title: b.Title.String(), Replays: b.Replays, Repeated: b.Repeated,
@@ -209,7 +212,7 @@ func (p *programExploration) keepBug(b *explore.Bug) (err error) {
 }
 
 // printBug prints a bug. If its script could not be written, it prints the commands instead.
-func (p *programExploration) printBug(b *explore.Bug, file string, isWritten bool) error {
+func (p *programExploration) printBug(b *programsearch.Bug, file string, isWritten bool) error {
 	title := p.in.Say(b.Title)
 	if b.Replays > 0 {
 		title = p.in.F("%s (%d of %d replays)", title, b.Repeated, b.Replays)
@@ -233,7 +236,7 @@ func (p *programExploration) printBug(b *explore.Bug, file string, isWritten boo
 }
 
 // printEnd says what the search has done, and what it cannot see.
-func (p *programExploration) printEnd(r explore.ProgramResult) error {
+func (p *programExploration) printEnd(r programsearch.Result) error {
 	s, in := &p.summary, p.in
 	var lines []string
 	if s.Interrupted {
@@ -265,7 +268,7 @@ func (p *programExploration) printEnd(r explore.ProgramResult) error {
 }
 
 // keepNotes adds the notes of a search to the summary, and returns their sentences.
-func (p *programExploration) keepNotes(r explore.ProgramResult) (lines []string) {
+func (p *programExploration) keepNotes(r programsearch.Result) (lines []string) {
 	for _, c := range r.Notes.Requests {
 		p.summary.Requests = append(p.summary.Requests, requestCount{c.Request, c.Sent, c.Succeeded})
 	}
@@ -290,7 +293,7 @@ func (p *programExploration) again(seed uint64) string {
 	}
 	add(p.Nodes != cluster.Defaults().Nodes, "--nodes", p.Nodes)
 	add(p.Steps != defaultRunSteps, "--steps", p.Steps)
-	add(p.Faults != explore.ProgramFaults, "--faults", p.Faults)
+	add(p.Faults != programsearch.Faults, "--faults", p.Faults)
 	for _, request := range p.ownRequests {
 		add(true, "--request", request)
 	}

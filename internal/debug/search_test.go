@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"raftviz/cluster/debuggee"
-	"raftviz/cluster/explore"
+	"raftviz/cluster/explore/programsearch"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
@@ -25,22 +25,22 @@ import (
 )
 
 // searchOptions returns the options of "raftviz explore", but with one worker, so that the first finding is always the same.
-func searchOptions(seeds int, requests ...string) explore.ProgramOptions {
-	return explore.ProgramOptions{
-		Options:  explore.Options{Nodes: 3, Steps: 3000, Faults: explore.ProgramFaults, Seed: 1, Seeds: seeds, Workers: 1},
+func searchOptions(seeds int, requests ...string) programsearch.Options {
+	return programsearch.Options{
+		Nodes: 3, Steps: 3000, Faults: programsearch.Faults, Seed: 1, Seeds: seeds, Workers: 1,
 		Requests: requests,
 		Learnt:   func([]*say.Text) error { return nil },
-		Worked:   func(explore.ProgramResult) error { return nil },
+		Worked:   func(programsearch.Result) error { return nil },
 	}
 }
 
-func search(t testing.TB, p *debuggee.Program, o explore.ProgramOptions) (bugs []*explore.Bug, result explore.ProgramResult) {
+func search(t testing.TB, p *debuggee.Program, o programsearch.Options) (bugs []*programsearch.Bug, result programsearch.Result) {
 	t.Helper()
-	o.Found = func(b *explore.Bug) error {
+	o.Found = func(b *programsearch.Bug) error {
 		bugs = append(bugs, b)
 		return nil
 	}
-	result, err := explore.SearchProgram(t.Context(), p, o)
+	result, err := programsearch.Search(t.Context(), p, o)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -53,12 +53,12 @@ func withoutPlainBuild(p *debuggee.Program) *debuggee.Program {
 	return p
 }
 
-func tell(b *explore.Bug) string {
+func tell(b *programsearch.Bug) string {
 	return b.Title.String() + ". " + say.English(say.Join(b.Story, " "))
 }
 
 // runScript runs the script of a bug as "raftviz debug --run" does.
-func runScript(t *testing.T, p *debuggee.Program, b *explore.Bug) error {
+func runScript(t *testing.T, p *debuggee.Program, b *programsearch.Bug) error {
 	s := session.OfProgram(p)
 	defer s.Close()
 	return transcript.Run(t.Context(), must(script.Parse("bug", b.Script("", ""))), s, io.Discard, transcript.Quiet)
@@ -163,7 +163,7 @@ func TestTheSearchGoesOnAndReportsEachBugOnce(t *testing.T) {
 	t.Parallel()
 	p := withoutPlainBuild(build(t, module(t, edited(t, slices.Concat(appliesTwice, appliesRandom)...)), lowThreshold...))
 	bugs, result := search(t, p, searchOptions(20, "PUT /c incr", "PUT /l lock"))
-	titles := slices.Sorted(slices.Values(say.Each(bugs, func(b *explore.Bug) say.Word { return b.Title })))
+	titles := slices.Sorted(slices.Values(say.Each(bugs, func(b *programsearch.Bug) say.Word { return b.Title })))
 	if want := []say.Word{"A store is wrong after a restart", "The stores differ"}; !slices.Equal(titles, want) || result.Runs != 20 {
 		t.Errorf("%d runs have found %q, want %q", result.Runs, say.Each(bugs, tell), want)
 	}

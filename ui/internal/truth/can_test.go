@@ -24,7 +24,7 @@ const (
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "can", source: []string{"cluster/explore/internal/can/"}, steps: 1, speak: askWhoCanLead,
+		name: "can", source: []string{"cluster/explore/can/"}, steps: 1, speak: askWhoCanLead,
 		checks: checks{
 			winsTerm:   fact(func(s *statement) bool { return campaignsWithLog(s) && wayOf(s).leads(s.args[0], s.args[1]) }),
 			asksInTerm: fact(func(s *statement) bool { return campaignsWithLog(s) && !wayOf(s).leads(s.args[0], s.args[1]) }),

@@ -16,7 +16,7 @@ import (
 var exempt = map[string][]string{
 	"real etcd is the judge: see docs/open-reference.md": {"internal/open/...", "cluster/repair"},
 	"generated loops and programs are the judge": {
-		"internal/debug/...", "cluster/userloop/...", "cluster/debuggee", "cluster/debuggee/linelog", "cluster/internal/agreement", "cluster/internal/linetext", "cluster/explore/internal/programsearch",
+		"internal/debug/...", "cluster/userloop/...", "cluster/debuggee", "cluster/debuggee/linelog", "cluster/internal/agreement", "cluster/internal/linetext", "cluster/explore/programsearch",
 		"cluster/explain/harmstory", "ui/internal/code/differences", "ui/internal/views/walkpane",
 	},
 	"the texts report the verdict of a check or a search, which has its own tests": {

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"raftviz/cluster"
-	"raftviz/cluster/explore"
+	"raftviz/cluster/explore/programsearch"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
@@ -88,7 +88,7 @@ func TestAnEditedLoopDoesTheSameHarmInTheSmallNode(t *testing.T) {
 			counts[fmt.Sprint("no harm; breach: ", answer.Breach != nil)]++
 			if *searchRuns > 0 {
 				writeEdit(t, file, loop, cluster.Defaults())
-				must(explore.SearchProgram(t.Context(), built, searchOptions(t, answer.Breach)))
+				must(programsearch.Search(t.Context(), built, searchOptions(t, answer.Breach)))
 			}
 		})
 	}
@@ -96,12 +96,12 @@ func TestAnEditedLoopDoesTheSameHarmInTheSmallNode(t *testing.T) {
 }
 
 // searchOptions returns a search that fails the test if it finds more than the breach that the lab has named, which can be nil.
-func searchOptions(t *testing.T, named *view.Breach) explore.ProgramOptions {
-	return explore.ProgramOptions{
-		Options: explore.Options{Nodes: 3, Steps: 3000, Faults: explore.ProgramFaults, Seed: 1, Seeds: *searchRuns, Workers: 1},
-		Learnt:  func([]*say.Text) error { return nil },
-		Worked:  func(explore.ProgramResult) error { return nil },
-		Found: func(b *explore.Bug) error {
+func searchOptions(t *testing.T, named *view.Breach) programsearch.Options {
+	return programsearch.Options{
+		Nodes: 3, Steps: 3000, Faults: programsearch.Faults, Seed: 1, Seeds: *searchRuns, Workers: 1,
+		Learnt: func([]*say.Text) error { return nil },
+		Worked: func(programsearch.Result) error { return nil },
+		Found: func(b *programsearch.Bug) error {
 			if named == nil || b.Kind != named.Obligation.String() {
 				t.Errorf("the lab has no harm, but the small node has %s:\n%s", b.Kind, b.Script("", ""))
 			}

@@ -5,21 +5,38 @@ import (
 	"sync"
 
 	"raftviz/cluster/debuggee"
-	"raftviz/cluster/explore/internal/engine"
+	"raftviz/cluster/explore"
 	"raftviz/cluster/say"
 )
 
-// Options is explore.ProgramOptions, which documents the fields. The three functions must not be nil.
+// Faults are the kinds of faults that a user's program can get.
+const Faults = explore.AllFaults &^ (explore.Power | explore.Disk)
+
+// DefaultWorkers limits the default number of workers. Each runs a process for each node.
+const DefaultWorkers = 4
+
+// Options has the settings of a search.
 type Options struct {
+	// These fields mean the same as in [explore.Options]. Each seed is one run.
 	Nodes, Steps, Seeds, Workers int
 	Seed                         uint64
-	Faults                       engine.Faults
-	Safety, OnlyFirst            bool
-	Requests                     []string
-	Enough                       <-chan struct{}
+	Faults                       explore.Faults
+	Safety                       bool
 
+	// Requests are the user's own ones, as METHOD PATH [BODY]: see CheckRequest.
+	Requests []string
+	// Enough ends the search when it is closed, but lets it finish the bugs that it has. It can be nil.
+	Enough <-chan struct{}
+	// OnlyFirst ends the search at its first bug.
+	OnlyFirst bool
+
+	// The calls of the following functions do not overlap. An error ends the search. None can be nil.
+
+	// Learnt gets sentences about the program, before the runs with faults.
 	Learnt func([]*say.Text) error
-	Found  func(*Bug) error
+	// Found gets each bug as soon as its script is short.
+	Found func(*Bug) error
+	// Worked is called after each run, and after each attempt to shorten one.
 	Worked func(Result) error
 }
 
@@ -36,7 +53,7 @@ type Result struct {
 }
 
 // Search searches a user's program for bugs, and goes on after each. It first learns what the program can do, and runs
-// its plain build. It ends after o.Seeds runs, or when ctx ends, which is no error.
+// its plain build. It ends after o.Seeds runs, or when ctx ends, which is no error. A program that it cannot test is an error.
 func Search(ctx context.Context, p *debuggee.Program, o Options) (Result, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()

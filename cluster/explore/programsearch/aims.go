@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftviz/cluster/explore"
 	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/view"
 )
@@ -12,25 +13,25 @@ import (
 // with whatever the program offers: writes, reads, snapshots and changes of the members.
 type aim struct {
 	// needs has kinds of faults, of which the Options must have one. It is 0 if the episode needs none.
-	needs engine.Faults
+	needs explore.Faults
 	// weight says how often it is chosen, in comparison with the others.
 	weight int
 	play   func(*programRun)
 }
 
 // crashAims crash a node within a Ready. They look for the harm of a breach that needs no fault.
-var crashAims = []*aim{{engine.Crash, 4, (*programRun).crashInReady}, {engine.Crash, 1, (*programRun).crashInElection}}
+var crashAims = []*aim{{explore.Crash, 4, (*programRun).crashInReady}, {explore.Crash, 1, (*programRun).crashInElection}}
 
 var aims = []*aim{
 	crashAims[0],
-	{engine.Crash | engine.Partition, 6, (*programRun).leaveBehind},
-	{engine.Crash, 4, (*programRun).restartSome},
-	{engine.Partition, 3, (*programRun).replaceLeader},
-	{engine.Members, 4, (*programRun).liveWithNewMembers},
-	{engine.Messages | engine.Delay | engine.Partition, 3, (*programRun).loseOnOneLink},
+	{explore.Crash | explore.Partition, 6, (*programRun).leaveBehind},
+	{explore.Crash, 4, (*programRun).restartSome},
+	{explore.Partition, 3, (*programRun).replaceLeader},
+	{explore.Members, 4, (*programRun).liveWithNewMembers},
+	{explore.Messages | explore.Delay | explore.Partition, 3, (*programRun).loseOnOneLink},
 	crashAims[1],
-	{engine.Loss | engine.Delay, 1, (*programRun).disturbNetwork},
-	{engine.Elections, 1, (*programRun).electWhileWorking},
+	{explore.Loss | explore.Delay, 1, (*programRun).disturbNetwork},
+	{explore.Elections, 1, (*programRun).electWhileWorking},
 	{0, 1, (*programRun).work},
 }
 
@@ -39,7 +40,7 @@ func (r *programRun) possibleAims() (all []*aim) {
 	for copies, isGrowing := 0, true; isGrowing; copies++ {
 		before := len(all)
 		for _, a := range aims {
-			lacksRequests := a.needs == engine.Members && !r.profile.changesMembers
+			lacksRequests := a.needs == explore.Members && !r.profile.changesMembers
 			if copies < a.weight && (a.needs == 0 || r.Faults.Any(a.needs)) && !lacksRequests {
 				all = append(all, a)
 			}
@@ -79,7 +80,7 @@ func (r *programRun) crashInReady() {
 	if c.OneIn(3) {
 		r.writeSome()
 	}
-	if absent := r.anyMember(victim, r.leader()); absent != 0 && r.Faults.Any(engine.Partition) && c.OneIn(2) {
+	if absent := r.anyMember(victim, r.leader()); absent != 0 && r.Faults.Any(explore.Partition) && c.OneIn(2) {
 		r.do("isolate %d", absent)
 	}
 	r.propose()
@@ -98,7 +99,7 @@ func (r *programRun) healAndElect(id view.NodeID) {
 	if r.lab.View().Links.IsDisturbed() {
 		r.do("heal")
 	}
-	if r.Faults.Any(engine.Elections) && id != 0 {
+	if r.Faults.Any(explore.Elections) && id != 0 {
 		r.do("campaign %d", id)
 	}
 	r.do("settle")
@@ -109,7 +110,7 @@ func (r *programRun) crashInElection() {
 	one := r.anyFollower()
 	other := r.anyMember(one, r.leader())
 	voter := r.anyMember(one, other)
-	if voter == 0 || !r.Faults.Any(engine.Elections) {
+	if voter == 0 || !r.Faults.Any(explore.Elections) {
 		r.crashInReady()
 		return
 	}
@@ -209,7 +210,7 @@ func (r *programRun) writeAtLeader() {
 
 // awayFrom calls do while a node is cut off or down.
 func (r *programRun) awayFrom(id view.NodeID, do func()) {
-	if r.Faults.Any(engine.Partition) && !(r.Faults.Any(engine.Crash) && r.chance.OneIn(4)) {
+	if r.Faults.Any(explore.Partition) && !(r.Faults.Any(explore.Crash) && r.chance.OneIn(4)) {
 		r.do("isolate %d", id)
 		defer r.do("heal")
 	} else {
@@ -232,14 +233,14 @@ func (r *programRun) compactBeyond(index uint64) {
 // disturbSnapshot disturbs a node that needs a snapshot: before it gets it, while it saves it, or afterwards.
 func (r *programRun) disturbSnapshot(id view.NodeID) {
 	switch choice := r.chance.Below(7); {
-	case choice <= 1 && r.Faults.Any(engine.Crash):
+	case choice <= 1 && r.Faults.Any(explore.Crash):
 		r.interruptAt(id, hasLeadersSnapshot)
 		r.do("settle")
 		r.do("restart %d", id)
-	case choice <= 3 && r.Faults.Any(engine.Messages):
+	case choice <= 3 && r.Faults.Any(explore.Messages):
 		r.do(`until any(messages, .type == "MsgSnap") within 1`)
 		r.do("drop %d->%d MsgSnap", r.leader(), id)
-	case choice == 4 && r.Faults.Any(engine.Crash):
+	case choice == 4 && r.Faults.Any(explore.Crash):
 		r.recover()
 		r.restartOneOrAll()
 	case choice == 5:
@@ -269,7 +270,7 @@ func (r *programRun) replaceLeader() {
 	viaOld := fmt.Sprintf(" via %d", old)
 	r.do("isolate %d", old)
 	r.write(viaOld)
-	if r.Faults.Any(engine.Elections) {
+	if r.Faults.Any(explore.Elections) {
 		r.do("campaign %d", successor)
 		r.do("settle")
 	}
@@ -279,7 +280,7 @@ func (r *programRun) replaceLeader() {
 	if c.OneIn(3) {
 		r.do("tick %d %d", old, requestTimeoutTicks)
 	}
-	if r.do("settle"); r.Faults.Any(engine.Crash) && c.OneIn(3) { // its files have entries that are never committed
+	if r.do("settle"); r.Faults.Any(explore.Crash) && c.OneIn(3) { // its files have entries that are never committed
 		r.do("crash %d", old)
 	}
 	if r.profile.fill > 0 && c.OneIn(4) {
@@ -303,10 +304,10 @@ func (r *programRun) loseOnOneLink() {
 	}
 	viaFollower := fmt.Sprintf(" via %d", follower)
 	switch {
-	case r.Faults.Any(engine.Partition) && !c.OneIn(3):
+	case r.Faults.Any(explore.Partition) && !c.OneIn(3):
 		r.do("cut %s", link)
 		r.write(viaFollower)
-	case r.Faults.Any(engine.Delay):
+	case r.Faults.Any(explore.Delay):
 		r.do("link %s delay=%d", link, maxDelay)
 		r.write(viaFollower)
 	default:
@@ -329,7 +330,7 @@ func (r *programRun) loseOnOneLink() {
 // disturbNetwork lets all links lose or delay messages for some ticks.
 func (r *programRun) disturbNetwork() {
 	c := r.chance
-	if r.Faults.Any(engine.Delay) && (!r.Faults.Any(engine.Loss) || c.OneIn(2)) {
+	if r.Faults.Any(explore.Delay) && (!r.Faults.Any(explore.Loss) || c.OneIn(2)) {
 		r.do("link all delay=0..%d", maxDelay)
 	} else {
 		r.do("link all loss=%d%%", c.Between(10, 40))
@@ -376,7 +377,7 @@ func (r *programRun) liveWithNewMembers() {
 		r.snapshotAmongWrites()
 	}
 	candidate := r.anyMember()
-	if r.Faults.Any(engine.Crash) && !c.OneIn(3) {
+	if r.Faults.Any(explore.Crash) && !c.OneIn(3) {
 		candidate = r.restartOneOrAll()
 	}
 	r.healAndElect(candidate)
@@ -384,7 +385,7 @@ func (r *programRun) liveWithNewMembers() {
 }
 
 func (r *programRun) canChangeMembers() bool {
-	return r.Faults.Any(engine.Members) && r.profile.changesMembers
+	return r.Faults.Any(explore.Members) && r.profile.changesMembers
 }
 
 // The limits of the members. With two voters, a removal can end the cluster for good, which Raft allows.

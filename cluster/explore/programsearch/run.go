@@ -8,6 +8,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/debuggee"
+	"raftviz/cluster/explore"
 	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/internal/random"
 	"raftviz/cluster/view"
@@ -79,7 +80,7 @@ const maxEpisodes = 3
 // play makes the episodes and the ending. If focus is not nil, most episodes have that aim.
 func (r *programRun) play(focus *aim) {
 	c := r.chance
-	if r.Faults.Any(engine.Crash) && c.OneIn(12) {
+	if r.Faults.Any(explore.Crash) && c.OneIn(12) {
 		r.interruptAt(r.anyNode(engine.IsUp), hasEntries) // it saves the first configuration
 	}
 	r.recover()
@@ -96,7 +97,7 @@ func (r *programRun) play(focus *aim) {
 		next = possible[c.Below(len(possible))]
 	}
 	r.withoutLimit(r.serveAgain)
-	if r.profile.readsClock && r.Faults.Any(engine.Crash) && r.seed%clockSeeds == 1 {
+	if r.profile.readsClock && r.Faults.Any(explore.Crash) && r.seed%clockSeeds == 1 {
 		r.withoutLimit(r.restartLater)
 	}
 }

@@ -9,6 +9,7 @@ import (
 
 	"raftviz/cluster/debuggee"
 	"raftviz/cluster/debuggee/wire"
+	"raftviz/cluster/explore"
 	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/labtest"
 )
@@ -52,11 +53,11 @@ var wrongPrograms = map[string]searched{
 		adapt: declaring("", "none"), want: []string{"Requests that overlap", "one request at a time"},
 	},
 	"it panics at its removal": {
-		fake: exiting(&debuggee.Exit{Panic: "panic: close of closed channel"}, isRemoved), Options: Options{Faults: engine.Members},
+		fake: exiting(&debuggee.Exit{Panic: "panic: close of closed channel"}, isRemoved), Options: Options{Faults: explore.Members},
 		want: []string{"panics at its own removal", "close of closed channel"},
 	},
 	"it sends an old snapshot": {
-		fake: fake{sendsOldSnapshot: true}, Options: Options{Faults: engine.Members}, want: []string{"ignores the snapshot that fake.go:2 sends"},
+		fake: fake{sendsOldSnapshot: true}, Options: Options{Faults: explore.Members}, want: []string{"ignores the snapshot that fake.go:2 sends"},
 	},
 	"it does not report a snapshot": {fake: fake{omitsReport: true}, want: []string{"waits for a report about its snapshot"}},
 	"apply reads the clock": {
@@ -129,7 +130,7 @@ func TestFindingsAreTheSameOnlyIfTheirCausesAre(t *testing.T) {
 
 func TestABugIsReportedOnce(t *testing.T) {
 	t.Parallel()
-	s := searched{fake: fake{applies: appliesByNode}, Options: Options{Seeds: labtest.Size(3, 6), Faults: engine.Elections, Requests: listRequests}}
+	s := searched{fake: fake{applies: appliesByNode}, Options: Options{Seeds: labtest.Size(3, 6), Faults: explore.Elections, Requests: listRequests}}
 	must(s.search(t, 1))
 }
 

@@ -10,7 +10,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/debuggee"
-	"raftviz/cluster/explore/internal/engine"
+	"raftviz/cluster/explore"
 	"raftviz/cluster/say"
 )
 
@@ -40,7 +40,7 @@ func (s searched) search(t *testing.T, count int) (bugs []*Bug, err error) {
 	t.Helper()
 	var said []*say.Text
 	o := s.Options
-	o.Nodes, o.Steps, o.Workers, o.Seeds, o.Faults = 3, 3000, 1, cmp.Or(o.Seeds, 1), cmp.Or(o.Faults, ^engine.Faults(0))
+	o.Nodes, o.Steps, o.Workers, o.Seeds, o.Faults = 3, 3000, 1, cmp.Or(o.Seeds, 1), cmp.Or(o.Faults, ^explore.Faults(0))
 	o.Worked = func(Result) error { return nil }
 	o.Learnt = func(all []*say.Text) error {
 		said = append(said, all...)

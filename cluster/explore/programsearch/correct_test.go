@@ -6,6 +6,7 @@ import (
 
 	"raftviz/cluster/debuggee"
 	"raftviz/cluster/debuggee/wire"
+	"raftviz/cluster/explore"
 	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/labtest"
 )
@@ -83,7 +84,7 @@ var correctPrograms = map[string]searched{
 	"only the first put gets 201": {fake: fake{applies: func(p *fakeProcess, c fakeCommand) bool { return len(p.store) == 0 && !p.finish(c.ID, 201, "") }}},
 	"the store refuses a put":     {fake: fake{applies: func(p *fakeProcess, c fakeCommand) bool { return c.Key == "/z" && p.finish(c.ID, 409, "full") }}},
 	"a handler proposes again": {
-		fake: fake{retryTicks: 10}, Options: Options{Seeds: 3, Faults: engine.Partition}, want: []string{"has committed its entry twice"},
+		fake: fake{retryTicks: 10}, Options: Options{Seeds: 3, Faults: explore.Partition}, want: []string{"has committed its entry twice"},
 	},
 	"a GET has a remaining time": {fake: showingTime(1), Options: Options{Seed: 1, Requests: listRequests}, want: []string{"GET /o/list cannot be compared"}},
 	"a GET has the time": {

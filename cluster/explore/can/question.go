@@ -11,15 +11,22 @@ import (
 	"raftviz/cluster/view"
 )
 
-// Question is explore.Question, which documents the fields.
+// Question asks whether a condition can come true in a lab.
 type Question struct {
-	Start          func() (*cluster.Lab, error)
+	// Start returns a new lab in the state from which each try begins.
+	Start func() (*cluster.Lab, error)
+	// Wanted is the condition. A try ends when Before holds and Wanted does not. Before can be nil.
 	Wanted, Before *condition.Condition
-	Rules          *Rules
-	Progress       func(try int) error
-	StartTry       func() (*cluster.Lab, error)
-	Admits         func(c command.Command, faults int) bool
-	// Seed lets a benchmark measure other random choices.
+	// Rules is nil unless the question is about a task. Both conditions are nil then.
+	Rules *Rules
+	// Progress is called after each step with the number of the try. Its error ends the search.
+	Progress func(try int) error
+	// StartTry returns a cheaper lab that makes the same steps as that of Start. If it is set, the tries use it, and Start
+	// only confirms the answer.
+	StartTry func() (*cluster.Lab, error)
+	// Admits is Rules.Admits for a question without Rules. nil allows all commands.
+	Admits func(c command.Command, faults int) bool
+	// Seed lets a benchmark measure other random choices. Users get those of seed 0.
 	Seed uint64
 }
 

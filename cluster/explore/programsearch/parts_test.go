@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftviz/cluster"
+	"raftviz/cluster/explore"
 	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
@@ -140,7 +141,7 @@ func TestRaftPromisesNothingWhileARemovedNodeRuns(t *testing.T) {
 }
 
 func TestTheFirstSeedsHaveEachAim(t *testing.T) {
-	r := programRun{Options: Options{Faults: ^engine.Faults(0)}, profile: &profile{changesMembers: true}}
+	r := programRun{Options: Options{Faults: ^explore.Faults(0)}, profile: &profile{changesMembers: true}}
 	first := map[*aim]bool{}
 	for _, a := range r.possibleAims()[:len(aims)] {
 		first[a] = true

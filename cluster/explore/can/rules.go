@@ -9,11 +9,14 @@ import (
 	"raftviz/cluster/view"
 )
 
-// Rules is explore.Rules, which documents the fields.
+// Rules replace the conditions of a Question by the goal and the limits of a task.
 type Rules struct {
-	Admits   func(c command.Command, faults int) bool
+	// Admits reports whether a try that has caused this number of faults may run a command.
+	Admits func(c command.Command, faults int) bool
+	// NewJudge returns the judge for one try.
 	NewJudge func() Judge
-	Known    [][]command.Command
+	// Known are scripts that have reached the goal from other steps. The search begins with their ends.
+	Known [][]command.Command
 }
 
 // Judge is called with each step of a try, until the try has reached the goal or can no longer reach it.

@@ -5,7 +5,7 @@ import (
 
 	"raftviz/cluster/debuggee"
 	"raftviz/cluster/explain/harmstory"
-	"raftviz/cluster/explore/internal/engine"
+	"raftviz/cluster/explore"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -61,7 +61,7 @@ func (s *search) learnBasics() bool {
 }
 
 // furtherParts returns what is left to learn after the basics. A finding ends a part, so each can have its own.
-func (p *profile) furtherParts(faults engine.Faults) []func(*programRun) {
+func (p *profile) furtherParts(faults explore.Faults) []func(*programRun) {
 	parts := []func(*programRun){(*programRun).learnThreshold, (*programRun).learnMembers}
 	if p.hasKeys {
 		parts = append(parts, (*programRun).learnFollowersPut)
@@ -72,7 +72,7 @@ func (p *profile) furtherParts(faults engine.Faults) []func(*programRun) {
 	if len(p.requests) > 0 {
 		parts = append(parts, (*programRun).learnOwnRequests, (*programRun).learnOwnAtFollower)
 	}
-	if faults.Any(engine.Partition) {
+	if faults.Any(explore.Partition) {
 		parts = append(parts, (*programRun).learnRetries)
 	}
 	return parts
