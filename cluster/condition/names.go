@@ -6,6 +6,7 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"sync"
 
 	"raftviz/cluster/record"
 	"raftviz/cluster/say"
@@ -108,8 +109,8 @@ const (
 )
 
 // Scopes returns all names that a condition can use. Those that need no value before them, such as
-// leader, come first.
-func Scopes() []Scope {
+// leader, come first. The caller must not change the result.
+var Scopes = sync.OnceValue(func() []Scope {
 	return []Scope{
 		scope[env](say.Word("a condition"),
 			Name{"node(N)", string(nodeDoc)},
@@ -127,7 +128,7 @@ func Scopes() []Scope {
 		scope[readState]("ready(N).readStates[I]"),
 		scope[answer]("answer"),
 	}
-}
+})
 
 // scope returns the names in the tags of struct T, and the functions.
 func scope[T any](of say.Word, functions ...Name) Scope {
