@@ -144,6 +144,7 @@ web-test: web-build
 # Builds the page and the programs of its tests, and checks their source.
 web-build: web
 	lint=$$(go tool -n staticcheck) && export GOOS=js GOARCH=wasm GOWORK="$(CURDIR)/.cache/web/go.work" && \
+		export GOFLAGS="$$GOFLAGS $$(cat .cache/web/goflags)" && \
 		$$lint -tests=false $(SCREENS) ./cluster/userloop ./$(WEB)/... && go vet ./$(WEB)/... && \
 		go build -o .cache/scripts.wasm ./$(WEB)/test/scripts && \
 		for dir in $(SCREENS); do (cd $$dir && go vet $$(go list -f '{{join .GoFiles " "}}')) || exit 1; done # their tests do not compile for a browser

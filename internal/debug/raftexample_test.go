@@ -196,6 +196,7 @@ func TestAnInterruptedDownloadIsRepeatedAndThenNeedsNoNetwork(t *testing.T) {
 	labtest.OnlyLong(t)
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()
+	given := os.Getenv("GOFLAGS") // with other flags, the build cache would lack all packages
 	requests := serveModules(t, func(w http.ResponseWriter, r *http.Request, file string) {
 		whole := must(os.ReadFile(file))
 		_, _ = w.Write(whole[:len(whole)/2])
@@ -203,7 +204,7 @@ func TestAnInterruptedDownloadIsRepeatedAndThenNeedsNoNetwork(t *testing.T) {
 		<-r.Context().Done()
 	})
 	// These settings are for the user's own modules.
-	t.Setenv("GOFLAGS", "-modcacherw -mod=vendor -modfile=other.mod")
+	t.Setenv("GOFLAGS", given+" -modcacherw -mod=vendor -modfile=other.mod")
 	t.Setenv("GOWORK", t.TempDir()+"/go.work")
 	t.Setenv("GO111MODULE", "off")
 	if !debug.ExampleNeedsDownload(ctx) || requests.Load() != 0 {

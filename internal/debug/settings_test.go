@@ -22,8 +22,9 @@ func TestTheUsersSettingsOfGoWorkAndChangeNoFile(t *testing.T) {
 	t.Chdir(t.TempDir())
 	t.Setenv("TMPDIR", "tm p é")
 	write(t, "tm p é/file", "")
+	given := os.Getenv("GOFLAGS") // with other flags, the build cache would lack all packages
 	for _, flags := range []string{"-modfile=dev.mod", "-mod=mod"} {
-		t.Setenv("GOFLAGS", flags)
+		t.Setenv("GOFLAGS", given+" "+flags)
 		start(t, build(t, dir)).do("cluster nodes=1; until leader != 0")
 	}
 	if read(dir+"/go.mod") != incomplete || read(dir+"/go.sum") != read(dir+"/dev.sum") || read(dir+"/dev.mod") == incomplete {

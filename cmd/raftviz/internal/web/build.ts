@@ -35,8 +35,11 @@ const catalogue = `${root}/ui/lang/zh_CN.po`;
 fs.writeFileSync(`${cache}/zh_CN.po`, read(catalogue).replace(/^#: .*\n/gm, ""));
 fs.writeFileSync(`${cache}/overlay.json`, JSON.stringify({ Replace: { [catalogue]: `${cache}/zh_CN.po` } }));
 // Only the standard library and the code that draws cells are inlined, so that the download stays small.
-const inlining = ["-gcflags=all=-l", "-gcflags=std=", "-gcflags=raftviz/ui/grid=", "-gcflags=raftviz/ui/paint="];
-go("build", "-overlay", `${cache}/overlay.json`, "-trimpath", ...inlining, "-ldflags=-s -w", "-o", `${cache}/raftviz.wasm`, ".");
+const inlined = ["std", "raftviz/ui/grid", "raftviz/ui/paint"].map((pattern) => `-gcflags=${pattern}=-dwarf=false`);
+const flags = [`-overlay=${cache}/overlay.json`, "-trimpath", "-gcflags=all=-dwarf=false -l", ...inlined];
+go("build", ...flags, "-ldflags=-s -w", "-o", `${cache}/raftviz.wasm`, ".");
+// With the same flags, `make web-build` compiles no package again.
+fs.writeFileSync(`${cache}/goflags`, flags.map((flag) => `"${flag}"`).join(" "));
 // A lower quality would save minutes, but the download would be larger.
 const params = { [zlib.constants.BROTLI_PARAM_QUALITY]: 11, [zlib.constants.BROTLI_PARAM_LGWIN]: 24 };
 const program = zlib.brotliCompressSync(fs.readFileSync(`${cache}/raftviz.wasm`), { params });
