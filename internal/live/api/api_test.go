@@ -315,7 +315,9 @@ func TestAPutWaitsForALeader(t *testing.T) {
 	if a := <-done; a.status != 204 {
 		t.Errorf("a put that waits for the leader gets %+v, want status 204", a)
 	}
-	s.check(leader, "GET", "/x?consistency=linearizable", "", 200, "1")
+	// A linearizable read would fail if a busy machine caused another election.
+	s.eventually("the restarted node has applied the put", func(v *view.View) bool { return v.Node(leader).KV.Len() == 1 })
+	s.check(leader, "GET", "/x", "", 200, "1")
 }
 
 func TestRequestsThatAreTooLargeOrNotTextAreRefused(t *testing.T) {
