@@ -1,10 +1,3 @@
-// Package view has the state of a cluster as data: Step, View, Ready and Event. Every step has a View, which is
-// the state of the cluster after it. The screen, JSON, conditions and checks read these types.
-//
-// A View is immutable. It shares everything that did not change with the view before it, and
-// nothing with a running node. So an old View shows the cluster as it was.
-//
-// The package uses data types of etcd's raft, but does not run raft. The packages in ui/internal/views draw the screen.
 package view
 
 import (
