@@ -22,7 +22,7 @@ jobs:
           - old-recordings marks steps interop recorder
     name: ${{ matrix.targets }}
     runs-on: ubuntu-latest
-    container: golang:1.26 # .ci/run installs Debian's packages, as root
+    container: golang:1.27 # .ci/run installs Debian's packages, as root
     timeout-minutes: 60
     env:
       GOCACHE: /go/cache
@@ -33,7 +33,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       - uses: actions/cache@v5
         with:
           path: |
@@ -54,7 +54,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26"
+          go-version: "1.27"
       - run: go test ./...
 
   modules:
@@ -66,7 +66,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           check-latest: true # govulncheck also reports the standard library
       - run: make tidy
-      - run: go run golang.org/x/vuln/cmd/govulncheck@v1.10.0 ./...
+      - run: go run golang.org/x/vuln/cmd/govulncheck@v1.11.0 ./...

@@ -63,8 +63,8 @@ func TestWideSignsAreNeverHalved(t *testing.T) {
 func TestSignsAreWhole(t *testing.T) {
 	for s, want := range map[string]string{
 		"สวัสดี":          "สวัสดี|",
-		"น้ำ":             "น้ำ |",
-		"हिन्दी":          "हि न्दी  |",
+		"น้ำ":             "น้ำ|",
+		"हिन्दी":          "हिन्दी |",
 		"🇩🇪🇫🇷":            "🇩🇪🇫🇷|",
 		"👍🏽":              "👍🏽  |",
 		"👨\u200d👩\u200d👧": "👨\u200d👩\u200d👧    |",

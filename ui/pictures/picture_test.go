@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/charmbracelet/x/vt"
+	"charm.land/cvt"
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/script"
@@ -184,7 +184,7 @@ func TestARecordingEndsWithTheLastScreen(t *testing.T) {
 	if c.Version != 2 || c.Width != 120 || c.Height != 40 || c.Title == "" {
 		t.Errorf("the header is %+v, want version 2, 120x40 and a title", c)
 	}
-	emulator := vt.NewEmulator(120, 40)
+	emulator := cvt.NewEmulator(120, 40)
 	for i, text := range c.output {
 		if i > 0 && c.times[i] <= c.times[i-1] {
 			t.Errorf("event %d is at %v s, but the one before it is at %v s", i, c.times[i], c.times[i-1])

@@ -11,9 +11,9 @@ import (
 	"testing"
 	"time"
 
+	"charm.land/cvt"
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/x/exp/golden"
-	"github.com/charmbracelet/x/vt"
 	"github.com/creack/pty"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
@@ -64,7 +64,7 @@ func TestANewcomerSeesEachReadyOfTheMainJobWithin55Keys(t *testing.T) {
 // complete, and has the steps.
 type newcomer struct {
 	*screentest.Terminal
-	emulator *vt.Emulator
+	emulator *cvt.Emulator
 	twin     *screen
 	picture  string
 	keys     int
@@ -79,7 +79,7 @@ func startNewcomer(t *testing.T, in lang.Language, speed float64) *newcomer {
 		t.Fatal(err)
 	}
 	m.route(m.TakeCmds()()) // the home screen reads the course
-	u := &newcomer{emulator: vt.NewEmulator(80, 24), twin: drive(t, m)}
+	u := &newcomer{emulator: cvt.NewEmulator(80, 24), twin: drive(t, m)}
 	u.Terminal = screentest.InTerminalOf(t, screentest.Program(fmt.Sprint("home ", in.Code(), speed)), pty.Winsize{Rows: 24, Cols: 80})
 	u.twin.Send(tea.WindowSizeMsg{Width: 80, Height: 24})
 	u.look()

@@ -1,9 +1,13 @@
 package screen
 
 import (
+	"compress/zlib"
+	"encoding/base64"
 	"fmt"
+	"io"
 	"maps"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -18,6 +22,24 @@ func TestReleasedLinksOpen(t *testing.T) {
 		count := counts[release]
 		t.Run(release, func(t *testing.T) { openReleasedLinks(t, release, count) })
 	}
+}
+
+// packedField matches the value of a field that is compressed with zlib.
+var packedField = regexp.MustCompile(`=eJ[\w-]+`)
+
+// unpacked returns a link with the texts of its compressed fields, whose bytes depend on the version of Go.
+func unpacked(t *testing.T, link string) string {
+	return packedField.ReplaceAllStringFunc(link, func(field string) string {
+		r, err := zlib.NewReader(base64.NewDecoder(base64.RawURLEncoding, strings.NewReader(field[1:])))
+		if err != nil {
+			t.Fatal(err)
+		}
+		text, err := io.ReadAll(r)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return fmt.Sprintf("=%q", text)
+	})
 }
 
 func openReleasedLinks(t *testing.T, release string, count int) {
@@ -41,7 +63,7 @@ func openReleasedLinks(t *testing.T, release string, count int) {
 		p = openAtHome(t, 120, 40)
 		p.Enter("open " + toLesson)
 		inNewestFormat := strings.NewReplacer("#v=1&", "#v=3&", "#v=2&", "#v=3&").Replace(toLesson)
-		if got := testPage + "#" + placeOf(p.M).link.String(); got != inNewestFormat {
+		if got := testPage + "#" + placeOf(p.M).link.String(); unpacked(t, got) != unpacked(t, inNewestFormat) {
 			t.Errorf("the link %s opens %s", toLesson, got)
 		}
 	}

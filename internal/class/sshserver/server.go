@@ -17,8 +17,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/charmbracelet/ssh"
-	"github.com/charmbracelet/wish"
+	"charm.land/ssh"
+	"github.com/charmbracelet/keygen"
 	"github.com/muesli/termenv"
 
 	"raftviz/cluster/disk"
@@ -106,10 +106,13 @@ func New(o Options) (*Server, error) {
 	o.Users, o.Idle = cmp.Or(o.Users, defaultUsers), cmp.Or(o.Idle, defaultIdle)
 	o.MemoryMiB = cmp.Or(o.MemoryMiB, DefaultMemoryMiB)
 	s := &Server{Options: o, places: map[owner]*place{}, lobby: newLobby(o.Users), Hall: class.NewHall(max(runtime.GOMAXPROCS(0)-1, 1))}
-	options := []ssh.Option{
-		ssh.WrapConn(s.lobby.accept),
-		wish.WithBannerHandler(s.welcome),
-		wish.WithMiddleware(func(ssh.Handler) ssh.Handler { return s.session }),
+	s.ssh = &ssh.Server{
+		ConnCallback:           s.lobby.accept,
+		ServerConfigCallback:   s.config,
+		BannerHandler:          s.welcome,
+		ChannelHandlers:        map[string]ssh.ChannelHandler{"session": openSession},
+		SessionRequestCallback: func(_ ssh.Session, kind string) bool { return kind == "shell" },
+		Handler:                s.session,
 	}
 	if o.AuthorizedKeys != "" {
 		keys, err := openKeys(o.AuthorizedKeys, s.Hall.Warn)
@@ -117,10 +120,10 @@ func New(o Options) (*Server, error) {
 			return nil, err
 		}
 		s.keys = keys
-		options = append(options, wish.WithPublicKeyAuth(keys.allows))
+		s.ssh.PublicKeyHandler = keys.allows
 	} else if o.AsksCode || !isLoopback(o.Address) {
 		s.Code = newCode(classCodeLen)
-		options = append(options, wish.WithKeyboardInteractiveAuth(s.askCode))
+		s.ssh.KeyboardInteractiveHandler = s.askCode
 	}
 	if o.HandIn != "" {
 		if err := os.MkdirAll(o.HandIn, 0o700); err != nil {
@@ -131,17 +134,24 @@ func New(o Options) (*Server, error) {
 	if err := os.MkdirAll(filepath.Dir(o.HostKey), 0o700); err != nil {
 		return nil, err
 	}
-	var err error
-	if s.ssh, err = wish.NewServer(append(options, wish.WithHostKeyPath(o.HostKey))...); err != nil {
+	err := s.loadHostKey()
+	if err != nil {
 		return nil, say.Errorf("the key of the server, %s: %w", o.HostKey, err)
 	}
-	s.ssh.ServerConfigCallback = s.config
-	s.ssh.SessionRequestCallback = func(_ ssh.Session, kind string) bool { return kind == "shell" }
-	s.ssh.ChannelHandlers = map[string]ssh.ChannelHandler{"session": openSession}
 	if s.listener, err = net.Listen("tcp", o.Address); err != nil {
 		return nil, say.Errorf("--listen: %w", err)
 	}
 	return s, nil
+}
+
+// loadHostKey reads the key of the server. It creates a missing one.
+func (s *Server) loadHostKey() error {
+	if _, err := os.Stat(s.HostKey); os.IsNotExist(err) {
+		if _, err := keygen.New(s.HostKey, keygen.WithKeyType(keygen.Ed25519), keygen.WithWrite()); err != nil {
+			return err
+		}
+	}
+	return s.ssh.SetOption(ssh.HostKeyFile(s.HostKey))
 }
 
 // isLoopback reports whether only this machine can connect to an address.
@@ -350,7 +360,7 @@ func (v variables) Getenv(name string) string {
 
 // terminal describes the terminal of a session.
 func terminal(on ssh.Session, pty ssh.Pty) class.Terminal {
-	env := variables(on.Environ())
+	env := variables(append(on.Environ(), "TERM="+pty.Term))
 	colours := display.Colours(termenv.NewOutput(on, termenv.WithEnvironment(env), termenv.WithUnsafe()).EnvColorProfile(), env.Getenv)
 	return class.Terminal{Keys: on, Screen: on, Width: pty.Window.Width, Height: pty.Window.Height, Colours: colours, Name: pty.Term}
 }

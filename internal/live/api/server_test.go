@@ -149,6 +149,7 @@ func TestTheReadTimeoutEndsAnIncompleteRequest(t *testing.T) {
 		if err := <-ended; err == nil || err.Error() != "Failed on POST" || time.Since(began) != readTime {
 			t.Errorf("reading the body ends after %v with the error %v, want %v and Failed on POST", time.Since(began), err, readTime)
 		}
+		time.Sleep(time.Second) // net/http sleeps before it closes the connection, and no goroutine may remain
 	})
 }
 
@@ -174,6 +175,7 @@ func TestAStreamEndsWhenItsClientDisconnects(t *testing.T) {
 			t.Error("the stream has ended before its client disconnects")
 		}
 		got.Body.Close()
+		time.Sleep(50 * time.Millisecond) // net/http's client reads on for this long before it disconnects
 		if synctest.Wait(); !ended.Load() {
 			t.Error("the stream continues after its client has disconnected")
 		}

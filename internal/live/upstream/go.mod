@@ -1,15 +1,15 @@
 module raftviz/internal/live/upstream
 
-go 1.26.0
+go 1.27.0
 
 tool go.etcd.io/etcd/v3/contrib/raftexample
 
 require (
 	github.com/anishathalye/porcupine v1.3.1
-	github.com/creack/pty v1.1.24
+	github.com/creack/pty v1.1.25
 	go.etcd.io/etcd/server/v3 v3.6.14
 	go.etcd.io/raft/v3 v3.6.0
-	go.uber.org/zap v1.27.0
+	go.uber.org/zap v1.28.0
 	raftviz/cluster/recorder/raft v0.0.0
 )
 
