@@ -1,41 +1,39 @@
 package kv
 
 import (
+	"bytes"
 	"encoding/json"
 	"slices"
+	"strings"
+	"unicode/utf8"
 )
 
-// partBytes is the size of the keys and values that are encoded at once.
-const partBytes = 1 << 20
-
-// marshal returns what json.Marshal returns for the Map. It encodes a large one in parts, because encoding/json doubles
-// its buffer while it writes, and keeps it afterwards.
-func (s *State) marshal() ([]byte, error) {
-	parts := s.parts()
-	if len(parts) == 1 {
-		return json.Marshal(parts[0])
-	}
-	pieces := [][]byte{[]byte("{")}
-	for _, part := range parts {
-		object, err := json.Marshal(part)
-		if err != nil {
-			return nil, err
+// JSON returns the content as a JSON object with sorted keys.
+func (s *State) JSON() []byte {
+	pieces, comma, colon := [][]byte{[]byte("{")}, []byte(","), []byte(":")
+	for key, value := range s.All {
+		if len(pieces) > 1 {
+			pieces = append(pieces, comma)
 		}
-		pieces = append(pieces, object[1:len(object)-1], []byte(","))
+		pieces = append(pieces, QuoteJSON(key), colon, QuoteJSON(value))
 	}
-	pieces[len(pieces)-1] = []byte("}")
-	return slices.Concat(pieces...), nil
+	return slices.Concat(append(pieces, []byte("}"))...)
 }
 
-// parts splits the content in the order of its keys. An empty State has one empty part.
-func (s *State) parts() []map[string]string {
-	parts, bytes := []map[string]string{{}}, 0
-	for key, value := range s.All {
-		if bytes >= partBytes {
-			parts, bytes = append(parts, map[string]string{}), 0
-		}
-		parts[len(parts)-1][key] = value
-		bytes += len(key) + len(value)
+// replacement stands for a byte that is no UTF-8.
+const replacement = string(utf8.RuneError)
+
+// QuoteJSON returns a JSON string as json.Marshal does, but with the escape \ufffd for each byte that is no UTF-8. The
+// checksums of saved sessions cover these bytes, also in snapshots.
+func QuoteJSON(s string) []byte {
+	if utf8.ValidString(s) {
+		quoted, _ := json.Marshal(s) // a string has no error
+		return quoted
 	}
-	return parts
+	var parts [][]byte
+	for part := range strings.SplitSeq(s, replacement) { // one that the string has itself is not escaped
+		quoted, _ := json.Marshal(part)
+		parts = append(parts, bytes.ReplaceAll(quoted[1:len(quoted)-1], []byte(replacement), []byte(`\ufffd`)))
+	}
+	return slices.Concat([]byte(`"`), bytes.Join(parts, []byte(replacement)), []byte(`"`))
 }

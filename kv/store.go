@@ -52,7 +52,7 @@ func (s *Store) Snapshot() ([]byte, error) {
 	if s.hasDatabase() {
 		return s.state.db.snapshot()
 	}
-	return s.state.marshal()
+	return s.state.JSON(), nil
 }
 
 func (s *Store) hasDatabase() bool { return s.state != nil && s.state.db != nil }

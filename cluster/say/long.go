@@ -1,7 +1,8 @@
 package say
 
 import (
-	"encoding/json"
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 	"unicode/utf8"
 )
 
@@ -40,5 +41,5 @@ func (l long) In(p Printer) string {
 
 func (l long) String() string { return l.text }
 
-// MarshalJSON returns the whole text, which the checksums of saved sessions cover.
-func (l long) MarshalJSON() ([]byte, error) { return json.Marshal(l.text) }
+// MarshalJSONTo writes the whole text, which the checksums of saved sessions cover.
+func (l long) MarshalJSONTo(e *jsontext.Encoder) error { return json.MarshalEncode(e, l.text) }

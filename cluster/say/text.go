@@ -6,7 +6,8 @@
 package say
 
 import (
-	"encoding/json"
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 	"fmt"
 	"reflect"
 	"slices"
@@ -54,8 +55,8 @@ type Func func(p Printer) string
 func (s Func) In(p Printer) string { return s(p) }
 func (s Func) String() string      { return s(Printer{}) }
 
-// MarshalJSON returns the English text, so that JSON can represent each Text.
-func (s Func) MarshalJSON() ([]byte, error) { return json.Marshal(s.String()) }
+// MarshalJSONTo writes the English text, so that JSON can represent each Text.
+func (s Func) MarshalJSONTo(e *jsontext.Encoder) error { return json.MarshalEncode(e, s.String()) }
 
 // Cut returns the text of a value, shortened to at most this number of columns. A shortened text ends in "…".
 func Cut(value any, columns int) Sayer {

@@ -2,6 +2,7 @@ package session
 
 import (
 	"encoding/json"
+	jsonv2 "encoding/json/v2"
 	"fmt"
 	"hash/crc32"
 	"io"
@@ -11,6 +12,7 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
+	"raftviz/kv"
 )
 
 // stateSum returns a checksum of the cluster. It covers all fields, logs and stores. It changes with the fields of a
@@ -102,8 +104,12 @@ func (l *layout) writeList(w io.Writer, v reflect.Value) {
 	fmt.Fprint(w, "]")
 }
 
+// storedJSON has the options for the JSON that a saved checksum covers.
+var storedJSON = jsonv2.JoinOptions(json.DefaultOptionsV1(),
+	jsonv2.WithMarshalers(jsonv2.MarshalFunc(func(s string) ([]byte, error) { return kv.QuoteJSON(s), nil })))
+
 func writeJSON(w io.Writer, value any) {
-	data, err := json.Marshal(value)
+	data, err := jsonv2.Marshal(value, storedJSON)
 	if err != nil {
 		panic(err) // JSON can represent every value in a view
 	}
@@ -114,7 +120,7 @@ func writeJSON(w io.Writer, value any) {
 // private fields.
 type content struct {
 	Log   []raftpb.Entry
-	Store map[string]string
+	Store json.RawMessage
 }
 
 func contents(v *view.View) []content {
@@ -123,7 +129,7 @@ func contents(v *view.View) []content {
 		for at := n.Log.First(); at <= n.Log.Last(); at++ {
 			all[i].Log = append(all[i].Log, *n.Log.Entry(at))
 		}
-		all[i].Store = n.KV.Map()
+		all[i].Store = n.KV.JSON()
 	}
 	return all
 }

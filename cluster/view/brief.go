@@ -1,7 +1,8 @@
 package view
 
 import (
-	"encoding/json"
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -44,8 +45,8 @@ func (d largeData) In(p say.Printer) string {
 
 func (d largeData) String() string { return kv.Describe(d) }
 
-// MarshalJSON returns the whole text, which the checksums of saved sessions cover.
-func (d largeData) MarshalJSON() ([]byte, error) { return json.Marshal(d.String()) }
+// MarshalJSONTo writes the whole text, which the checksums of saved sessions cover.
+func (d largeData) MarshalJSONTo(e *jsontext.Encoder) error { return json.MarshalEncode(e, d.String()) }
 
 // entryList is the result of SayEntries.
 type entryList struct{ entries []raftpb.Entry }

@@ -1,7 +1,8 @@
 package view
 
 import (
-	"encoding/json"
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 
 	"raftviz/cluster/say"
 )
@@ -24,8 +25,10 @@ func (t screenText) In(p say.Printer) string {
 
 func (t screenText) String() string { return say.English(t.released) }
 
-// MarshalJSON returns the released text, which the checksums of saved sessions cover.
-func (t screenText) MarshalJSON() ([]byte, error) { return json.Marshal(t.released) }
+// MarshalJSONTo writes the released text, which the checksums of saved sessions cover.
+func (t screenText) MarshalJSONTo(e *jsontext.Encoder) error {
+	return json.MarshalEncode(e, t.released)
+}
 
 // noOpWord is noOp as an argument of the sentence of an event.
 func noOpWord(*Event) any { return noOp }
