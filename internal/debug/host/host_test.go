@@ -62,7 +62,9 @@ func TestOutputAndNotesAreTheSameInEachRun(t *testing.T) {
 
 func TestTheEndOfAProcessIsExplained(t *testing.T) {
 	const trace = `goroutine 1 [running]:\nlog.Panic(0x1)\n\tlog/log.go:9 +0x1\nmain.f()\n\tnode/main.go:3 +0x1\nmain.main()\n\tnode/main.go:8 +0x1\n`
+	labelled := strings.Replace(trace, "]:", "] {job: raft}:", 1) // with labels of runtime/pprof
 	for script, want := range map[string]string{
+		`printf 'panic: boom\n\n` + labelled + `'; exit 2`: "panic: boom\n  at dir/main.go:3\n  at dir/main.go:8\nerror: panic: boom (dir/main.go:3)",
 		`exit 3`:                 "error: the program ended with exit status 3",
 		`echo a; echo b; exit 1`: "error: the program ended with exit status 1; its last output is: b",
 		`printf 'panic: boom\n\n` + trace + `'; exit 2`:               "panic: boom\n  at dir/main.go:3\n  at dir/main.go:8\nerror: panic: boom (dir/main.go:3)",

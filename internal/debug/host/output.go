@@ -85,7 +85,7 @@ func readLine(in *bufio.Reader) (line []byte, err error) {
 var (
 	// varying matches the time of package log, the client in a panic of a handler, and the address of a signal.
 	varying    = regexp.MustCompile(`\d{4}/\d\d/\d\d \d\d:\d\d:\d\d(\.\d+)? | serving 127\.0\.0\.1:\d+|^\[signal .*`)
-	traceHead  = regexp.MustCompile(`^goroutine \d+ .*\[.*\]:$`)
+	traceHead  = regexp.MustCompile(`^goroutine \d+ .*\[.*\]( \{.*\})?:$`)
 	traceCall  = regexp.MustCompile(`^\S+\(.*\)$|^created by |^\.\.\..* elided`)
 	tracePlace = regexp.MustCompile(`^\t(.+):(\d+)( .*)?$`)
 )

@@ -25,7 +25,7 @@ type File struct {
 }
 
 // language is the version of Go that a file is written in.
-const language = "go1.26"
+const language = "go1.27"
 
 // marker is the name of the function that a file calls before each statement. No file can have this name.
 const marker = "line·"

@@ -42,7 +42,9 @@ func (c *compiler) boxType(t types.Type) *boxType {
 		return b
 	}
 	for s := range c.program.MethodSets.MethodSet(t).Methods() {
-		b.methods[s.Obj().Id()] = method{s.Type().(*types.Signature), c.static(c.program.MethodValue(s))}
+		if signature := s.Type().(*types.Signature); signature.TypeParams().Len() == 0 { // no interface has a generic method
+			b.methods[s.Obj().Id()] = method{signature, c.static(c.program.MethodValue(s))}
+		}
 	}
 	return b
 }

@@ -54,6 +54,7 @@ func judged() {
 	control()
 	fromLibraries()
 	_ = generic([]string{"a", "b"})
+	_ = nested{Key: "k"}.method(3)
 	inGoroutines()
 	result := recovered()
 	tell("result", result)
@@ -143,6 +144,13 @@ func generic[T any](all []T) (last T) {
 		tell("one", one)
 	}
 	return all[len(all)-1]
+}
+
+type nested struct{ pair }
+
+func (n nested) method[T any](value T) T {
+	tell("n.Key", n.Key, "value", value)
+	return value
 }
 
 func inGoroutines() {
