@@ -133,8 +133,7 @@ func TestExpectPrintsTheValueOfEachPart(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, err = c.Do(lab(t))
-	var unmet *Unmet
-	if !errors.As(err, &unmet) {
+	if _, ok := errors.AsType[*Unmet](err); !ok {
 		t.Fatalf("the error is %v, want an Unmet", err)
 	}
 	want := "expect: does not hold: leader == 2 && node(3).up\n  leader = 1\n  node(3).up = false"

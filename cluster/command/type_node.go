@@ -94,7 +94,7 @@ func writeNode(id view.NodeID) string {
 // readNodes reads "1,2": at least one node, and none twice.
 func readNodes(word string) ([]view.NodeID, error) {
 	var ids []view.NodeID
-	for _, part := range strings.Split(word, ",") {
+	for part := range strings.SplitSeq(word, ",") {
 		id, err := readNode(part)
 		switch {
 		case err != nil:
@@ -177,7 +177,7 @@ var partition = &Type{
 func readGroups(words []string) (any, int, error) {
 	var groups [][]view.NodeID
 	var seen []view.NodeID
-	for _, text := range strings.Split(strings.Join(words, " "), "|") {
+	for text := range strings.SplitSeq(strings.Join(words, " "), "|") {
 		nodes := strings.FieldsFunc(text, func(r rune) bool { return r == ',' || r == ' ' })
 		if len(nodes) == 0 {
 			return nil, len(words), say.Errorf("has an empty group; groups are written as 1,2 | 3")

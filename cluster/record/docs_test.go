@@ -50,8 +50,7 @@ func documented() []docsType {
 // fieldsOf describes the fields of t, including those of embedded types. It also returns the struct types that the
 // fields contain.
 func fieldsOf(t reflect.Type) (fields []docsField, structs []reflect.Type) {
-	for i := range t.NumField() {
-		f := t.Field(i)
+	for f := range t.Fields() {
 		if f.Anonymous {
 			more, types := fieldsOf(f.Type)
 			fields, structs = append(fields, more...), append(structs, types...)

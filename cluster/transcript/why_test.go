@@ -130,8 +130,8 @@ func checkObservedAnswer(t *testing.T, answer string, n *view.Node, index uint64
 
 // suggested returns each piece of advice in an answer, with commas between its commands.
 func suggested(answer string) (commands []string) {
-	lines := strings.Split(strings.ReplaceAll(answer, "\n    ", " "), "\n")
-	for _, line := range lines {
+	lines := strings.SplitSeq(strings.ReplaceAll(answer, "\n    ", " "), "\n")
+	for line := range lines {
 		if _, try, ok := strings.Cut(line, "try: "); ok {
 			commands = append(commands, try)
 		} else if try, ok := strings.CutPrefix(line, "try  "); ok {

@@ -73,11 +73,9 @@ func killProcesses(t *testing.T, kills int) {
 	stop := make(chan struct{})
 	var clients sync.WaitGroup
 	for client := range 4 {
-		clients.Add(1)
-		go func() {
-			defer clients.Done()
+		clients.Go(func() {
 			c.sendRequests(client, stop)
-		}()
+		})
 	}
 	slowest := time.Duration(0)
 	for i := range kills {

@@ -30,7 +30,7 @@ func TestTheRepairsInTheDocumentationRun(t *testing.T) {
 	for i, example := range examples {
 		line, rest, _ := strings.Cut(example, "\n")
 		var commands, output strings.Builder
-		for _, text := range strings.Split(rest, "\n") {
+		for text := range strings.SplitSeq(rest, "\n") {
 			text, inside := strings.CutPrefix(text, "    ")
 			if !inside && text != "" { // a blank line comes before the summary
 				break

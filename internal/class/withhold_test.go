@@ -92,7 +92,7 @@ func (p *program) closeBoxes() {
 // tryEachItem gives an input, and then again for each item of the menu that it opens. start restores the screen.
 func tryEachItem(p *program, start, input, check func()) {
 	const mostItems = 6 // the list of lessons has the teacher's first
-	for item := 0; item < mostItems; item++ {
+	for item := range mostItems {
 		start()
 		input()
 		check()

@@ -3,6 +3,7 @@ package gradebook
 import (
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 )
@@ -114,12 +115,7 @@ func partsOf(path string) []string { return strings.Split(filepath.ToSlash(path)
 
 // IsCalledLate reports whether a platform has marked a path as late.
 func IsCalledLate(path string) bool {
-	for _, part := range partsOf(path) {
-		if calledLate.MatchString(part) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(partsOf(path), calledLate.MatchString)
 }
 
 // UploadTime returns the time that a platform has written into a path, or zero for none. Platforms write no zone. It

@@ -37,9 +37,7 @@ func BenchmarkPut(b *testing.B) {
 	var next atomic.Int64
 	var clients sync.WaitGroup
 	for range 16 {
-		clients.Add(1)
-		go func() {
-			defer clients.Done()
+		clients.Go(func() {
 			done := make(chan error, 1)
 			for next.Add(1) <= int64(b.N) {
 				err := lab.Ask(view.PutRequest, lead, fmt.Sprintf("key-%d", next.Load()%1000), "value", func(a cluster.Answer) { done <- a.Err })
@@ -51,7 +49,7 @@ func BenchmarkPut(b *testing.B) {
 					return
 				}
 			}
-		}()
+		})
 	}
 	clients.Wait()
 	b.StopTimer()

@@ -13,7 +13,7 @@ func TestSignsDoNotJoin(t *testing.T) {
 	t.Parallel()
 	g := New(60, 1)
 	c := g.Canvas()
-	for r := rune(0); r < 0x20000; r++ { // higher runes are ideographs and tags
+	for r := range rune(0x20000) { // higher runes are ideographs and tags
 		if !unicode.IsGraphic(r) || unicode.Is(unicode.Han, r) {
 			continue
 		}

@@ -115,7 +115,7 @@ func showsANodeThatHasNeverStarted(s *screen) {
 		s.Do(lines...)
 		for range s.M.view().Nodes {
 			s.M.Perform(keyaction.NextNode)
-			for _, key := range strings.Fields("1 1 2 2 3 4 5 6 7 8 9 w # #") {
+			for key := range strings.FieldsSeq("1 1 2 2 3 4 5 6 7 8 9 w # #") {
 				s.Press(key)
 				_ = s.M.View()
 				s.M.overlay = nil

@@ -47,7 +47,7 @@ func (s *screen) disturb(r *rand.Rand) {
 // acceptOffer presses the keys of a random offer, and returns them. The test fails if they end in an error.
 func (s *screen) acceptOffer(r *rand.Rand) string {
 	var offers [][]string
-	for _, name := range strings.Fields("next-tick step stage ready tick tick-all settle deliver drop campaign snapshot crash restart") {
+	for name := range strings.FieldsSeq("next-tick step stage ready tick tick-all settle deliver drop campaign snapshot crash restart") {
 		if s.M.offersKey(s.M.named(name).id) {
 			offers = append(offers, s.M.named(name).firstKey())
 		}

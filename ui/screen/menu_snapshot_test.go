@@ -96,7 +96,7 @@ func TestAnAttemptThatSendsNoSnapshotOffersTheMenu(t *testing.T) {
 		p.Do("snapshot 3")
 		p.Press("R")
 		offered := false
-		for _, key := range strings.Fields(goOn) {
+		for key := range strings.FieldsSeq(goOn) {
 			p.Press(key)
 			p.PlayToTheEnd()
 			offered = offered || strings.Contains(p.M.status.Note, advice)

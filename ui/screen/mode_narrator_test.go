@@ -82,7 +82,7 @@ func TestTheNarratorStaysWhenTheViewChanges(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	p.Press("enter")
 	p.PlayToTheEnd()
-	for _, key := range strings.Fields("2 3 4 5 6 7 8 9 1") {
+	for key := range strings.FieldsSeq("2 3 4 5 6 7 8 9 1") {
 		p.Press(key)
 		p.Shows("n3 leads, and its first entry is committed")
 	}

@@ -52,7 +52,7 @@ func TestNoNodeOfTheRingMovesFromKeyToKey(t *testing.T) {
 		s := open(t, size[0], size[1], "cluster nodes=5 seed=1")
 		s.Press("1")
 		ring := s.M.Layout().Ring
-		for _, key := range strings.Fields(". ) U enter S p enter enter ) ) . c . . . ( left :why enter esc") {
+		for key := range strings.FieldsSeq(". ) U enter S p enter enter ) ) . c . . . ( left :why enter esc") {
 			if s.Press(key); s.M.Layout().Ring != ring {
 				t.Fatalf("after %q, the ring is %+v, want %+v:\n%s", key, s.M.Layout().Ring, ring, s.M.View())
 			}

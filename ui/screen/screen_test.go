@@ -68,8 +68,7 @@ func textWidth(m *Model) int {
 
 // exitStatus returns the exit status of the program for an error.
 func exitStatus(err error) int {
-	var exit *ExitError
-	if errors.As(err, &exit) {
+	if exit, ok := errors.AsType[*ExitError](err); ok {
 		return exit.Code
 	}
 	return 1

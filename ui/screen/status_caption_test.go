@@ -71,7 +71,7 @@ func TestEachStepHasAShortCaptionOfItsOwn(t *testing.T) {
 			check(" ")
 		}
 	}
-	for _, key := range strings.Fields("t s s d T S Z left left right") {
+	for key := range strings.FieldsSeq("t s s d T S Z left left right") {
 		check(key)
 	}
 }

@@ -216,7 +216,7 @@ func TestEachValueIsTheOneThatRaftHasReturned(t *testing.T) {
 			})
 		}
 	}
-	for _, want := range strings.Fields("RequestCtx Context RejectHint VotersOutgoing Vote MsgSnap MsgProp MsgReadIndexResp MsgTimeoutNow MsgPreVote MsgStorageApplyResp") {
+	for want := range strings.FieldsSeq("RequestCtx Context RejectHint VotersOutgoing Vote MsgSnap MsgProp MsgReadIndexResp MsgTimeoutNow MsgPreVote MsgStorageApplyResp") {
 		if !seen[want] {
 			t.Errorf("no Ready has had %s", want)
 		}

@@ -17,7 +17,7 @@ var english = ForPrinter(say.Printer{})
 
 // entriesFrom returns entries of a term from an index on. A word is "x=1", "no-op", or changes such as "+4" and "+4,-1".
 func entriesFrom(term, index uint64, words string) (entries []raftpb.Entry) {
-	for _, word := range strings.Fields(words) {
+	for word := range strings.FieldsSeq(words) {
 		e := raftpb.Entry{Term: term, Index: index}
 		if key, value, isPut := strings.Cut(word, "="); isPut {
 			e.Data = kv.Put{Key: key, Val: value}.Encode()

@@ -37,7 +37,7 @@ func TestARefusalSaysWhy(t *testing.T) {
 			t.Parallel()
 			s := session.New("")
 			t.Cleanup(func() { s.Close() })
-			for _, line := range strings.Split(c.commands, "\n") {
+			for line := range strings.SplitSeq(c.commands, "\n") {
 				if _, err := s.Do(line); err != nil {
 					t.Fatalf("%s: %v", line, err)
 				}

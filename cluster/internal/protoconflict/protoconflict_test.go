@@ -3,7 +3,6 @@ package protoconflict
 import (
 	"testing"
 
-	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protodesc"
 	"google.golang.org/protobuf/reflect/protoregistry"
 	"google.golang.org/protobuf/types/descriptorpb"
@@ -14,7 +13,7 @@ func conflicts(t *testing.T, path, pkg string) (panics bool) {
 	defer func() { panics = recover() != nil }()
 	for range 2 {
 		file, err := protodesc.NewFile(&descriptorpb.FileDescriptorProto{
-			Name: &path, Package: &pkg, MessageType: []*descriptorpb.DescriptorProto{{Name: proto.String("Entry")}},
+			Name: &path, Package: &pkg, MessageType: []*descriptorpb.DescriptorProto{{Name: new("Entry")}},
 		}, nil)
 		if err != nil {
 			t.Fatal(err)

@@ -205,8 +205,8 @@ func fill(v reflect.Value) {
 	case v.Kind() == reflect.String:
 		v.SetString("probe")
 	case v.Kind() == reflect.Struct:
-		for i := range v.NumField() {
-			fill(v.Field(i))
+		for _, field := range v.Fields() {
+			fill(field)
 		}
 	case v.Kind() == reflect.Slice && !points(v.Type()):
 		v.Set(reflect.MakeSlice(v.Type(), 2, 2))

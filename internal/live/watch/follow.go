@@ -38,7 +38,7 @@ const (
 // returns an error for the first part that is not valid.
 func URLs(text string) ([]string, error) {
 	var urls []string
-	for _, u := range strings.Split(say.Narrow(text), ",") {
+	for u := range strings.SplitSeq(say.Narrow(text), ",") {
 		if live.CheckURL(u) != nil {
 			return nil, say.Errorf("%q is not the URL of a process's API; allowed is http://HOST:PORT, like http://127.0.0.1:12380", u)
 		}

@@ -309,9 +309,7 @@ func TestWatchersReportNoFalseViolations(t *testing.T) {
 	var clients sync.WaitGroup
 	startClient := func(id int) {
 		lab := p.lab(id)
-		clients.Add(1)
-		go func() {
-			defer clients.Done()
+		clients.Go(func() {
 			for i := 0; ; i++ {
 				select {
 				case <-stop:
@@ -323,7 +321,7 @@ func TestWatchersReportNoFalseViolations(t *testing.T) {
 					_ = lab.Ask(view.ReadRequest, view.NodeID(id), fmt.Sprintf("key-%d", i%20), "", nil)
 				}
 			}
-		}()
+		})
 	}
 	for id := 1; id <= 3; id++ {
 		startClient(id)

@@ -54,7 +54,7 @@ func TestALineThatNamesAnAlarmIsNeverDropped(t *testing.T) {
 	const journal = "2023-11-14T22:13:40+00:00 host "
 	start := journal + "etcd[7]: " + strings.ReplaceAll(healthyStart(0), "\n", "\n"+journal+"etcd[7]: ")
 	var otherErrors []string
-	for _, word := range strings.Fields("g g h h i i j k l m") {
+	for word := range strings.FieldsSeq("g g h h i i j k l m") {
 		otherErrors = append(otherErrors, journal+"etcd[7]: "+zap(21, "error", "odd "+word))
 	}
 	for line, c := range map[string]struct{ has, lacks string }{

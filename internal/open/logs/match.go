@@ -215,7 +215,7 @@ func setConfig(l *evidence.Line, b []byte) bool {
 	if hex := idList(string(b), 16); slices.ContainsFunc(hex, func(id view.NodeID) bool { return id == l.Member && id > 0xff }) || len(hex) > len(idList(string(b), 10)) {
 		base = 16
 	}
-	for _, part := range strings.Split(strings.ReplaceAll(string(b), ") ", ")\n"), "\n") {
+	for part := range strings.SplitSeq(strings.ReplaceAll(string(b), ") ", ")\n"), "\n") {
 		name, value, _ := strings.Cut(part, "=")
 		switch name {
 		case "voters":
@@ -289,7 +289,7 @@ func compile(messages []message) patterns {
 		for i, name := range name.FindAllString(m.text, -1) {
 			p.fields = append(p.fields, textField{fieldSetters[strings.Trim(name, "{}")], constants[i+1]})
 		}
-		for _, pair := range strings.Fields(m.json) {
+		for pair := range strings.FieldsSeq(m.json) {
 			key, name, _ := strings.Cut(pair, "=")
 			name, required := strings.CutSuffix(name, "!")
 			p.json = append(p.json, jsonField{[]byte(`"` + key + `":`), fieldSetters[name], required})

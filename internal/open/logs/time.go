@@ -166,7 +166,7 @@ var months = func() map[string]time.Month {
 		"nov marras kas ноя лис",
 		"dec dez déc dic des joulu gru pro ara дек гру",
 	} {
-		for _, name := range strings.Fields(names + fmt.Sprintf(" %d月 %[1]d월 %02[1]d月", i+1)) {
+		for name := range strings.FieldsSeq(names + fmt.Sprintf(" %d月 %[1]d월 %02[1]d月", i+1)) {
 			all[name] = time.Month(i + 1)
 		}
 	}

@@ -14,7 +14,7 @@ const commentWidth = 100
 // Comment returns a text as lines of a comment.
 func Comment(text string) (lines []string) {
 	line := "#"
-	for _, word := range strings.Fields(text) {
+	for word := range strings.FieldsSeq(text) {
 		if len(line)+1+len(word) > commentWidth && line != "#" {
 			lines, line = append(lines, line), "#"
 		}

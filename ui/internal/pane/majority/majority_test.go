@@ -123,7 +123,7 @@ func TestTallyIsTheSameAsInRaft(t *testing.T) {
 			t.Fatalf("a majority has acknowledged index %d, want %d as in raft", c.Index, want)
 		}
 		for _, h := range c.Halves {
-			for index := uint64(0); index < 10; index++ {
+			for index := range uint64(10) {
 				if has, lacks := h.Split(index); (len(has) >= h.Need) != (index <= h.Index()) || len(has)+len(lacks) != len(h.Acks) {
 					t.Fatalf("index %d is acknowledged by %v and not by %v, but a majority has acknowledged index %d", index, has, lacks, h.Index())
 				}

@@ -93,7 +93,7 @@ func TestRandomSessions(t *testing.T) {
 		w, h := rapid.IntRange(1, 230).Draw(t, "w"), rapid.IntRange(1, 60).Draw(t, "h")
 		g := grid.New(w, h)
 		Draw(f, g.Canvas())
-		for _, line := range strings.Split(g.Render(grid.Plain()), "\n") {
+		for line := range strings.SplitSeq(g.Render(grid.Plain()), "\n") {
 			if got := ansi.StringWidth(line); got != w {
 				t.Fatalf("a line is %d columns wide, not %d: %q", got, w, line)
 			}
