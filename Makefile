@@ -136,7 +136,7 @@ windows:
 .PHONY: web web-test web-build browser bench-web
 WEB = cmd/raftviz/internal/web
 web: $(WEB)/node_modules/.package-lock.json
-	cd $(WEB) && npx esbuild build.ts --log-level=error --outfile=node_modules/.build.mjs && node node_modules/.build.mjs
+	cd $(WEB) && node build.ts
 $(WEB)/node_modules/.package-lock.json: $(WEB)/package-lock.json
 	cd $(WEB) && npm ci --no-audit --no-fund
 web-test: web-build
