@@ -9,7 +9,7 @@ require (
 	github.com/creack/pty v1.1.25
 	go.etcd.io/etcd/server/v3 v3.6.14
 	go.etcd.io/raft/v3 v3.6.0
-	go.uber.org/zap v1.28.0
+	go.uber.org/zap v1.27.0
 	raftviz/cluster/recorder/raft v0.0.0
 )
 
