@@ -20,18 +20,18 @@ func (s *State) JSON() []byte {
 	return slices.Concat(append(pieces, []byte("}"))...)
 }
 
-// replacement stands for a byte that is no UTF-8.
+// replacement is U+FFFD, which json.Marshal writes for each byte of invalid UTF-8.
 const replacement = string(utf8.RuneError)
 
-// QuoteJSON returns a JSON string as json.Marshal does, but with the escape \ufffd for each byte that is no UTF-8. The
-// checksums of saved sessions cover these bytes, also in snapshots.
+// QuoteJSON returns a JSON string as json.Marshal does, but writes each byte of invalid UTF-8 as the escape \ufffd. The
+// checksums of saved sessions depend on that form.
 func QuoteJSON(s string) []byte {
 	if utf8.ValidString(s) {
 		quoted, _ := json.Marshal(s) // a string has no error
 		return quoted
 	}
 	var parts [][]byte
-	for part := range strings.SplitSeq(s, replacement) { // one that the string has itself is not escaped
+	for part := range strings.SplitSeq(s, replacement) { // a U+FFFD in the input stays unescaped
 		quoted, _ := json.Marshal(part)
 		parts = append(parts, bytes.ReplaceAll(quoted[1:len(quoted)-1], []byte(replacement), []byte(`\ufffd`)))
 	}

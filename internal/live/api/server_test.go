@@ -175,7 +175,7 @@ func TestAStreamEndsWhenItsClientDisconnects(t *testing.T) {
 			t.Error("the stream has ended before its client disconnects")
 		}
 		got.Body.Close()
-		time.Sleep(50 * time.Millisecond) // net/http's client reads on for this long before it disconnects
+		time.Sleep(50 * time.Millisecond) // net/http's client drains the body for this long before it disconnects
 		if synctest.Wait(); !ended.Load() {
 			t.Error("the stream continues after its client has disconnected")
 		}
