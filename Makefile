@@ -1,7 +1,7 @@
 # `make ci` runs all that CI runs. docs/dev/performance.md says how long it takes.
 
 # RELEASE is the newest release.
-RELEASE = 90e240a9
+RELEASE = fc5f9183
 
 # SCREENS are the packages that run a screen.
 SCREENS = ./ui/screen ./ui/lessons ./ui/pictures ./internal/class

@@ -20,9 +20,7 @@ type marks map[string]mark
 
 // corrections has parts of the reasons, of either program, for the marks that the last release gave wrongly.
 // docs/upgrading.md must name each of them. Empty the list after a release.
-var corrections = []string{
-	"this reads as a sentence", // 0.16.0 ignored the end of a valid script if that gave more points
-}
+var corrections = []string{}
 
 // difference is a mark that two programs do not agree on.
 type difference struct {

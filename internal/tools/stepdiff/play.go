@@ -58,7 +58,7 @@ func (p *player) play(line string) outcome {
 }
 
 // pinnedRelease is the old build's number if commands have changed since then, and "" otherwise.
-const pinnedRelease = "0.16.0"
+const pinnedRelease = ""
 
 // runAsSaved runs a line with the meaning that it has in a saved session of the old build.
 func (p *player) runAsSaved(line string) error {
