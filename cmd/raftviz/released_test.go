@@ -22,7 +22,7 @@ import (
 )
 
 // newestRelease is the commit of the newest release, and the name of its folder.
-const newestRelease = "90e240a9"
+const newestRelease = "fc5f9183"
 
 // releases returns the folders with the files that the releases wrote: see testdata/released/record.
 func releases(t *testing.T) []string {
@@ -52,6 +52,13 @@ func hasDeadline(dir string) bool { return hasSmallNode(dir) && filepath.Base(di
 
 // hasClassList reports whether a release is 0.9.0 or later.
 func hasClassList(dir string) bool { return hasDeadline(dir) && filepath.Base(dir) != "8903ad92" }
+
+// hasAnswers reports whether a release is 0.17.0 or later, whose classes have a file of their answers. These also
+// have a new key for "replay".
+func hasAnswers(dir string) bool {
+	older := []string{"037236a7", "d031c00f", "d6e72e50", "68a9dbd5", "15da7045", "13c8252a", "2dece1d2", "90e240a9"}
+	return hasClassList(dir) && !slices.Contains(older, filepath.Base(dir))
+}
 
 func releasedText(t *testing.T, dir, name string) string {
 	t.Helper()
@@ -84,6 +91,8 @@ func TestReleasedFilesOpen(t *testing.T) {
 				return hasDeadline(dir), nil
 			case "list", "rebound":
 				return hasClassList(dir), nil
+			case "answers", "newreplay":
+				return hasAnswers(dir), nil
 			case "long":
 				return labtest.Long(), nil
 			case "pins":

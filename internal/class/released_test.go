@@ -125,6 +125,21 @@ func TestReleasedClassHasItsVotesNamesAndWork(t *testing.T) {
 	})
 }
 
+// From 0.17.0 on, a class keeps a file of its answers. If it did not know the file as its own, it would write a second one.
+func TestReleasedClassKeepsItsFileOfTheAnswers(t *testing.T) {
+	forEachReleased(t, "fc5f9183", "lesson", func(t *testing.T, c releasedClass) {
+		released := c.readHandIn("answers.csv")
+		c.resumeQuorums()
+		rows := c.readAnswers()
+		if len(rows) != 4 || c.readHandIn("answers.csv") != released {
+			t.Errorf("the rows are %q, want\n%s", rows, released)
+		}
+		if second := c.readHandIn("answers-2.csv"); second != "" {
+			t.Errorf("the class has written a second file:\n%s", second)
+		}
+	})
+}
+
 // Only the files of 0.13.0 have no outline.
 func TestReleasedClassFindsItsTaskInAnEditedLesson(t *testing.T) {
 	forEachReleased(t, "15da7045", "lesson", func(_ *testing.T, c releasedClass) {
