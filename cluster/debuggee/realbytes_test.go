@@ -21,7 +21,7 @@ func TestRealDataIsAStandInUnlessTheBytesAreKnown(t *testing.T) {
 		{"two leaders in a term", []string{"one", "two"}, true},
 		{"never seen", nil, true},
 	} {
-		var cluster Cluster
+		cluster := Cluster{realEntries: realEntries{byLabel: map[labelledEntry][]byte{}}}
 		e := &raftpb.Entry{Term: 2, Index: 5, Data: []byte("label")}
 		for _, data := range c.added {
 			cluster.realEntries.add(e, []byte(data))
