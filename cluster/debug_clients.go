@@ -13,16 +13,16 @@ import (
 // request sends a put, a read or a get, and records a step. wantsCommit is set for a put that is to wait, if the program can.
 func (l *processes) request(m *member, r *view.Request, wantsCommit bool) error {
 	if r.Kind != view.GetRequest {
-		l.requests.Add(r)
+		l.lab.requests.Add(r)
 	}
 	l.newest = m.stepped.Ask(r, wantsCommit)
-	if l.updateMember(m, nil); len(l.recorder.Events) == 0 { // a get has no event before its answer
-		l.recorder.Emit(view.Event{Kind: view.Answered, Node: m.id, Reason: say.New("%s has no answer yet", r)})
+	if l.lab.updateMember(m, nil); len(l.lab.recorder.Events) == 0 { // a get has no event before its answer
+		l.lab.recorder.Emit(view.Event{Kind: view.Answered, Node: m.id, Reason: say.New("%s has no answer yet", r)})
 	}
 	if r.Kind == view.GetRequest {
-		return l.recordResult(m.id, l.compareWithLastGet(m, r.Key))
+		return l.lab.recordResult(m.id, l.compareWithLastGet(m, r.Key))
 	}
-	return l.record(view.Step{Kind: view.KindRequest, Node: m.id})
+	return l.lab.record(view.Step{Kind: view.KindRequest, Node: m.id})
 }
 
 // sentRequest is a request of the command "http".
@@ -33,20 +33,20 @@ type sentRequest struct {
 
 // sendOfUser sends the request of the command "http", and records a step.
 func (l *processes) sendOfUser(m *member, r wire.Request) error {
-	l.ofUser = append(l.ofUser, sentRequest{r, l.Len()})
+	l.ofUser = append(l.ofUser, sentRequest{r, l.lab.Len()})
 	l.newest = m.stepped.Send(r, debuggee.OfUser)
 	if l.newest.Answer() == (view.Answer{}) {
-		l.recorder.Emit(view.Event{Kind: view.Answered, Node: m.id, Reason: say.New("%s has no answer yet", say.Printable(r.String()))})
+		l.lab.recorder.Emit(view.Event{Kind: view.Answered, Node: m.id, Reason: say.New("%s has no answer yet", say.Printable(r.String()))})
 	}
-	l.updateMember(m, nil)
-	return l.record(view.Step{Kind: view.KindRequest, Node: m.id})
+	l.lab.updateMember(m, nil)
+	return l.lab.record(view.Step{Kind: view.KindRequest, Node: m.id})
 }
 
 func (l *processes) read(m *member, key string) error {
 	if !l.cluster.Forms.Read.Exists() {
 		return say.Errorf(`read: no linearizable request of the program is known; give one to raftviz debug --read, or use "get"`)
 	}
-	return l.request(m, l.newRequest(view.ReadRequest, m, key, ""), false)
+	return l.request(m, l.lab.newRequest(view.ReadRequest, m, key, ""), false)
 }
 
 // getIsRead reports whether the user has declared the request of a get as linearizable.
@@ -58,16 +58,16 @@ func (l *processes) readAnswers(m *member) {
 		switch r := c.Request; {
 		case c.Purpose == debuggee.OfComparison:
 		case c.Purpose == debuggee.OfUser:
-			l.recorder.Emit(view.Event{Kind: view.Answered, Node: m.id, Reason: c.Say()})
+			l.lab.recorder.Emit(view.Event{Kind: view.Answered, Node: m.id, Reason: c.Say()})
 		case !c.Succeeded() && (r == nil || r.Kind == view.GetRequest):
-			l.recorder.Emit(view.Event{Kind: view.Refused, Node: m.id, Reason: c.Say()})
+			l.lab.recorder.Emit(view.Event{Kind: view.Refused, Node: m.id, Reason: c.Say()})
 		case c.Status == 0:
-			l.abandon(c.Say(), func(other *view.Request) bool { return other == r })
+			l.lab.abandon(c.Say(), func(other *view.Request) bool { return other == r })
 		case !c.Succeeded(): // only the program knows what its error means
-			l.requests.Remove(r)
-			l.recorder.Emit(view.Event{Kind: view.Abandoned, Node: m.id, Count: int32(c.Status), Subject: r, Reason: c.Say()})
+			l.lab.requests.Remove(r)
+			l.lab.recorder.Emit(view.Event{Kind: view.Abandoned, Node: m.id, Count: int32(c.Status), Subject: r, Reason: c.Say()})
 		case r == nil:
-			l.recorder.Emit(view.Event{Kind: view.Answered, Node: m.id, Reason: c.Say()})
+			l.lab.recorder.Emit(view.Event{Kind: view.Answered, Node: m.id, Reason: c.Say()})
 		case r.Kind == view.PutRequest:
 			l.putAnswered(m, c)
 		default:
@@ -84,9 +84,9 @@ func (l *processes) valueAnswered(m *member, c *debuggee.Call) {
 	}
 	if answer.Kind == view.ReadRequest {
 		kind = view.Acknowledged
-		l.requests.Remove(c.Request)
+		l.lab.requests.Remove(c.Request)
 	}
-	l.recorder.Emit(view.Event{Kind: kind, Node: m.id, Subject: &answer, Reason: c.Say()})
+	l.lab.recorder.Emit(view.Event{Kind: kind, Node: m.id, Subject: &answer, Reason: c.Say()})
 }
 
 // putAnswered acknowledges a put that has asked to wait for its commit. The answer to a plain put promises nothing.
@@ -97,11 +97,11 @@ func (l *processes) putAnswered(m *member, c *debuggee.Call) {
 		l.acknowledge(m, r, c.Say())
 		return
 	}
-	if r.Step == l.Len() { // no step has the request yet
+	if r.Step == l.lab.Len() { // no step has the request yet
 		r.NoWait = true
 	}
 	m.stepped.answeredEarly[r.ID] = true
-	l.recorder.Emit(view.Event{Kind: view.Answered, Node: m.id, Subject: r, Reason: say.New("%s, before its commit", c.Say())})
+	l.lab.recorder.Emit(view.Event{Kind: view.Answered, Node: m.id, Subject: r, Reason: say.New("%s, before its commit", c.Say())})
 }
 
 // endEarlyPuts ends the plain puts that raft has returned as committed, once the program has called Advance.
@@ -110,7 +110,7 @@ func (l *processes) endEarlyPuts(m *member) {
 	for index := max(p.finished+1, log.First()); index <= min(m.now.Applied, log.Last()); index++ {
 		if id := debuggee.RequestOf(log.Entry(index)); p.answeredEarly[id] {
 			delete(p.answeredEarly, id)
-			l.acknowledge(m, l.requests.Find(id), view.FinishedReadyReason(m.id))
+			l.acknowledge(m, l.lab.requests.Find(id), view.FinishedReadyReason(m.id))
 		}
 	}
 	p.finished = m.now.Applied
@@ -121,6 +121,6 @@ func (l *processes) acknowledge(m *member, r *view.Request, how *say.Text) {
 	if entry := l.cluster.EntryOf(r, m.now.Log); entry != nil {
 		e.Term, e.Index = entry.Term, entry.Index
 	}
-	l.recorder.Emit(e)
-	l.requests.Remove(r)
+	l.lab.recorder.Emit(e)
+	l.lab.requests.Remove(r)
 }

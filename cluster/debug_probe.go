@@ -27,7 +27,7 @@ const (
 
 // judge returns the violations that a probe confirms. unjudged says why the first other one does not count, nil for none.
 func (l *processes) judge(at int) (confirmed []*view.Violation, unjudged *say.Text) {
-	for _, wrong := range l.recorder.Safety.WrongReads(at) {
+	for _, wrong := range l.lab.recorder.Safety.WrongReads(at) {
 		if doubt := l.doubtAboutRead(wrong.Key, wrong.Violation.Steps[1]); doubt != nil {
 			unjudged = cmp.Or(unjudged, say.New("the values of %s cannot be judged, because %s", wrong.Key, doubt))
 			continue
@@ -42,10 +42,10 @@ func (l *processes) judge(at int) (confirmed []*view.Violation, unjudged *say.Te
 // logDecides reports whether a get must return the value of the last put of its key. That also holds for a program that keeps
 // nothing, because no meaning of a put explains that. A later entry without a label can be the retry of any put.
 func (l *processes) logDecides(last *view.Request) bool {
-	if l.cluster.HasFurtherEntry(last.Step, l.Len()) || l.changeByItself(last.Step, l.Len()) != nil {
+	if l.cluster.HasFurtherEntry(last.Step, l.lab.Len()) || l.changeByItself(last.Step, l.lab.Len()) != nil {
 		return false
 	}
-	if l.doubtAbout(last.Key, view.GetRequest, l.Len()) == nil {
+	if l.doubtAbout(last.Key, view.GetRequest, l.lab.Len()) == nil {
 		return true
 	}
 	return l.cluster.Forms.GetShowsPut() && l.probePlainPut(last.Key).keepsNothing
@@ -65,7 +65,7 @@ func (l *processes) changeByItself(from, to int) *say.Text {
 // doubtAboutRead is doubtAbout for a read that was answered in a step.
 func (l *processes) doubtAboutRead(key string, at int) *say.Text {
 	firstPut := at
-	for _, put := range l.recorder.Safety.Puts(at) {
+	for _, put := range l.lab.recorder.Safety.Puts(at) {
 		if put.Key == key {
 			firstPut = min(firstPut, put.Step)
 		}
@@ -90,7 +90,7 @@ func (l *processes) probePlainPut(key string) probeResult {
 // request that asks for the value.
 func (l *processes) doubtAbout(key string, kind view.RequestKind, at int) *say.Text {
 	var writes []timedWrite
-	for _, r := range l.recorder.Safety.Puts(at) {
+	for _, r := range l.lab.recorder.Safety.Puts(at) {
 		writes = append(writes, timedWrite{r.Step, probedWrite{key: r.Key, value: r.Value}})
 	}
 	for _, r := range l.ofUser {
@@ -161,7 +161,7 @@ func (l *processes) probeOnce(p probe) probeResult {
 func (l *processes) runProbe(p probe) probeResult {
 	s := Defaults()
 	s.Nodes = l.asked.Nodes
-	lab, err := NewOfProgram(s, l.Program())
+	lab, err := NewOfProgram(s, l.lab.Program())
 	if err != nil {
 		return failedProbe(err)
 	}
@@ -174,10 +174,10 @@ func (l *processes) runProbe(p probe) probeResult {
 
 // elect lets the first node campaign, and waits for a leader.
 func (l *processes) elect() error {
-	if err := l.Settle(); err != nil {
+	if err := l.lab.Settle(); err != nil {
 		return err
 	}
-	if err := l.Campaign(l.first[0]); err != nil {
+	if err := l.lab.Campaign(l.lab.first[0]); err != nil {
 		return err
 	}
 	return l.await(func(v *view.View) bool { return v.Leader() != 0 })
@@ -190,15 +190,15 @@ func failedProbe(err error) probeResult {
 // tryWrites runs a probe on this cluster. It repeats the last write, as the network can. It also repeats the user's requests
 // at the end, because a later put can overtake them.
 func (l *processes) tryWrites(p probe) probeResult {
-	began := l.tick
+	began := l.lab.tick
 	switch first, err := l.valueOf(p); {
 	case err != nil:
 		return failedProbe(err)
-	case p.kind == view.GetRequest && l.tick > began:
+	case p.kind == view.GetRequest && l.lab.tick > began:
 		return probeResult{doubt: say.New("a get needs ticks, and a comparison makes none")}
 	case first.Found:
-		get := l.cluster.Forms.Get.Fill(p.key, "")                                            // a get would start a probe of its own
-		other, _ := l.answerTo(l.HTTP(get.Method, get.Target, get.Body, slices.Max(l.first))) // an error leaves it without a value
+		get := l.cluster.Forms.Get.Fill(p.key, "")                                                    // a get would start a probe of its own
+		other, _ := l.answerTo(l.lab.HTTP(get.Method, get.Target, get.Body, slices.Max(l.lab.first))) // an error leaves it without a value
 		differs := other.HasValue() && other.Body != first.Value
 		return probeResult{doubt: say.New("a probe has read %s before any put", sayRead(first)), differsByNode: differs}
 	}
@@ -225,10 +225,10 @@ func (l *processes) tryWrites(p probe) probeResult {
 // write makes a write of a probe, and returns its name. A put must succeed.
 func (l *processes) write(w probedWrite) (name string, err error) {
 	if w.key == "" {
-		_, err = l.answerTo(l.HTTP(w.http.Method, w.http.Target, w.http.Body, 0))
+		_, err = l.answerTo(l.lab.HTTP(w.http.Method, w.http.Target, w.http.Body, 0))
 		return say.Printable(w.http.String()), err
 	}
-	answer, err := l.answerTo(l.Put(w.key, w.value, 0))
+	answer, err := l.answerTo(l.lab.Put(w.key, w.value, 0))
 	if err == nil && !answer.HasValue() {
 		err = say.Errorf("%s", l.newest.Say())
 	}
@@ -238,9 +238,9 @@ func (l *processes) write(w probedWrite) (name string, err error) {
 
 // valueOf asks for the key of a probe. A get that fails finds no value.
 func (l *processes) valueOf(p probe) (*view.Request, error) {
-	ask := l.Get
+	ask := l.lab.Get
 	if p.kind == view.ReadRequest {
-		ask = l.Read
+		ask = l.lab.Read
 	}
 	answer, err := l.answerTo(ask(p.key, 0))
 	if err == nil && p.kind == view.ReadRequest && !answer.ShowsStore() {
@@ -266,13 +266,13 @@ func (l *processes) answerTo(failure error) (view.Answer, error) {
 		return view.Answer{}, failure
 	}
 	err := l.await(func(v *view.View) bool { return len(v.Requests) == 0 && v.Timing.Answer != view.Answer{} })
-	return l.View().Timing.Answer, err
+	return l.lab.View().Timing.Answer, err
 }
 
 // await runs the cluster until a condition holds, and then until it is at rest.
 func (l *processes) await(holds func(*view.View) bool) error {
-	if err := l.Until(func(v *view.View) (bool, error) { return holds(v), nil }, probeTicks); err != nil {
+	if err := l.lab.Until(func(v *view.View) (bool, error) { return holds(v), nil }, probeTicks); err != nil {
 		return err
 	}
-	return l.Settle()
+	return l.lab.Settle()
 }

@@ -67,9 +67,9 @@ func (l *processes) confirm(c *comparison, again func() (*comparison, error)) (*
 	}
 	changes := map[wire.Request]int{}
 	for attempt := 0; attempt < attempts && c.FirstWrong() != nil; attempt++ {
-		if m := l.nextUp(0); m != nil && attempt < len(lingerParts) {
+		if m := l.lab.nextUp(0); m != nil && attempt < len(lingerParts) {
 			m.stepped.Do(wire.Command{Kind: wire.Linger, Parts: lingerParts[attempt]})
-			l.updateMember(m, nil)
+			l.lab.updateMember(m, nil)
 		}
 		next, err := again()
 		if err != nil {

@@ -82,9 +82,10 @@ func (plainRaft) refusesChange(*member, string, raftpb.ConfChangeI) *say.Text { 
 func (plainRaft) applied(raftpb.ConfChangeV2, *view.Config)                   {}
 func (plainRaft) afterTick(*member) error                                     { return nil }
 
-// virtualTime is the mode of a Lab whose clock and network are simulated.
+// virtualTime is the mode of a Lab whose clock and network are simulated. It does not embed the Lab, because Go would
+// compile a wrapper of each of the Lab's methods for each mode.
 type virtualTime struct {
-	*Lab
+	lab *Lab
 	plainRaft
 }
 
@@ -105,26 +106,26 @@ type recorded struct{ virtualTime }
 func (recorded) local(view.NodeID) bool { return false }
 
 func (l virtualTime) sent(view.NodeID) {
-	i := len(l.net.InFlight()) - 1
-	if m := l.net.InFlight()[i].Message; l.memberUp(m.To) == nil {
-		l.net.Remove(i)
-		l.lost(m, l.absence(m.To), true)
+	i := len(l.lab.net.InFlight()) - 1
+	if m := l.lab.net.InFlight()[i].Message; l.lab.memberUp(m.To) == nil {
+		l.lab.net.Remove(i)
+		l.lab.lost(m, l.lab.absence(m.To), true)
 	}
 }
 
 func (l virtualTime) deliver(i int) error {
-	return l.giveToRaft(i, node.ToMessage(l.net.InFlight()[i].Message))
+	return l.lab.giveToRaft(i, node.ToMessage(l.lab.net.InFlight()[i].Message))
 }
 
 func (l virtualTime) run(ticks int) error {
-	if err := l.finishRound(); err != nil {
+	if err := l.lab.finishRound(); err != nil {
 		return err
 	}
 	for range ticks {
-		if err := l.tickRound(); err != nil {
+		if err := l.lab.tickRound(); err != nil {
 			return err
 		}
-		if err := l.Settle(); err != nil {
+		if err := l.lab.Settle(); err != nil {
 			return err
 		}
 	}
@@ -132,17 +133,17 @@ func (l virtualTime) run(ticks int) error {
 }
 
 func (l virtualTime) until(holds func(*view.View) (bool, error), within int) error {
-	for begin := l.tick; ; {
-		if ok, err := holds(l.View()); ok || err != nil {
+	for begin := l.lab.tick; ; {
+		if ok, err := holds(l.lab.View()); ok || err != nil {
 			return err
 		}
-		idle := l.round == 0 && l.pendingNode(nil) == nil && l.pendingMessage(nil) < 0
-		over := l.allDown() && len(l.net.InFlight()) == 0
-		if l.tick >= begin+within && idle || over {
-			l.tick = max(begin, l.View().Tick) // without nodes, ticks make no steps, so a replay would not repeat them
+		idle := l.lab.round == 0 && l.lab.pendingNode(nil) == nil && l.lab.pendingMessage(nil) < 0
+		over := l.lab.allDown() && len(l.lab.net.InFlight()) == 0
+		if l.lab.tick >= begin+within && idle || over {
+			l.lab.tick = max(begin, l.lab.View().Tick) // without nodes, ticks make no steps, so a replay would not repeat them
 			return timeout(within)
 		}
-		if err := l.next(); err != nil {
+		if err := l.lab.next(); err != nil {
 			return err
 		}
 	}

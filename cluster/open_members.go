@@ -21,9 +21,9 @@ type fromCopies struct {
 func (l fromCopies) sources() []Copy { return l.copies }
 
 func (l fromCopies) configure(c *node.Config) {
-	c.Empty = cmp.Or(l.members.get(c.ID).keys, c.Empty)
+	c.Empty = cmp.Or(l.lab.members.get(c.ID).keys, c.Empty)
 	// The node can outlive this mode, because a rehearsal begins when the nodes run.
-	c.Configured = func(cc raftpb.ConfChangeV2, config *view.Config) { l.mode.applied(cc, config) }
+	c.Configured = func(cc raftpb.ConfChangeV2, config *view.Config) { l.lab.mode.applied(cc, config) }
 }
 
 // recall raises the commit index to what the database has applied. raft saves the commit index late, and the
@@ -35,7 +35,7 @@ func (fromCopies) recall(m *member, r *disk.Recovered) {
 }
 
 func (l fromCopies) deliver(i int) error {
-	if l.rejects(l.net.InFlight()[i].Message) {
+	if l.rejects(l.lab.net.InFlight()[i].Message) {
 		return l.reject(i)
 	}
 	return l.virtualTime.deliver(i)
@@ -44,34 +44,34 @@ func (l fromCopies) deliver(i int) error {
 // applied marks a member as removed as soon as any node has applied its removal.
 func (l fromCopies) applied(cc raftpb.ConfChangeV2, _ *view.Config) {
 	for _, c := range cc.Changes {
-		m := l.members.get(view.NodeID(c.NodeID))
+		m := l.lab.members.get(view.NodeID(c.NodeID))
 		if m == nil || c.Type != raftpb.ConfChangeRemoveNode {
 			continue
 		}
 		m.removed = true
 		if m.node == nil {
 			m.now.Removed = true
-			l.recorder.Change(&m.now)
+			l.lab.recorder.Change(&m.now)
 		}
 	}
 }
 
 // rejects reports whether etcd rejects a message, because the receiver has removed the sender.
 func (l fromCopies) rejects(msg *view.Message) bool {
-	from, to := l.members.get(msg.From), l.memberUp(msg.To)
+	from, to := l.lab.members.get(msg.From), l.lab.memberUp(msg.To)
 	return from != nil && from.removed && to != nil && !to.now.Config.Has(msg.From)
 }
 
 // reject records that the receiver has rejected message number i in flight. A removed member of etcd stops
 // when it hears that it was removed.
 func (l fromCopies) reject(i int) error {
-	msg := l.net.Remove(i).Message
-	l.lost(msg, say.New("%v rejects the messages of removed members", msg.To), false)
-	if err := l.record(view.Step{Kind: view.KindDeliver, Node: msg.To, Message: msg}); err != nil {
+	msg := l.lab.net.Remove(i).Message
+	l.lab.lost(msg, say.New("%v rejects the messages of removed members", msg.To), false)
+	if err := l.lab.record(view.Step{Kind: view.KindDeliver, Node: msg.To, Message: msg}); err != nil {
 		return err
 	}
-	if from := l.memberUp(msg.From); from != nil {
-		return l.stop(from)
+	if from := l.lab.memberUp(msg.From); from != nil {
+		return l.lab.stop(from)
 	}
 	return nil
 }

@@ -22,7 +22,7 @@ func NewRecording(names view.Names) *Recording {
 		settings: Defaults(), named: names, net: network.New(0, 0), empty: kv.NewState(nil),
 		recorder: steplog.New(safety.New(), nil),
 	}
-	l.mode = recorded{virtualTime{Lab: l}}
+	l.mode = recorded{virtualTime{lab: l}}
 	return &Recording{l}
 }
 

@@ -37,34 +37,34 @@ func restoreTraced(s Settings, copies []Copy, t *raftcalls.Trace) (*Lab, error) 
 		return nil, err
 	}
 	s.Nodes, s.Names = len(copies), nil
-	l := fromCopies{virtualTime{Lab: newLab(s, d)}, copies}
-	l.mode, l.first, l.named = l, nil, view.Names{}
-	l.recorder.Calls.Trace = t
-	l.recorder.Safety = nil // it begins with step 0, when the members have their last state
+	l := fromCopies{virtualTime{lab: newLab(s, d)}, copies}
+	l.lab.mode, l.lab.first, l.lab.named = l, nil, view.Names{}
+	l.lab.recorder.Calls.Trace = t
+	l.lab.recorder.Safety = nil // it begins with step 0, when the members have their last state
 	ofEtcd := !slices.ContainsFunc(copies, func(c Copy) bool { return c.Dir != "" && c.Etcd == nil })
 	if ofEtcd {
-		l.empty = kv.Database{}.State(nil, nil)
+		l.lab.empty = kv.Database{}.State(nil, nil)
 	}
 	for _, c := range copies {
 		if c.Name != "" {
-			l.named[c.ID] = c.Name
+			l.lab.named[c.ID] = c.Name
 		}
 	}
 	for i := range copies {
 		if c := l.before(&copies[i]); err == nil && c.usable() {
-			err = l.write(copies[i].ID, c)
+			err = l.lab.write(copies[i].ID, c)
 		}
 	}
 	if err != nil {
 		return nil, errors.Join(err, d.Close())
 	}
-	if err := l.start(); err != nil {
+	if err := l.lab.start(); err != nil {
 		return nil, err
 	}
-	err = l.Settle()
+	err = l.lab.Settle()
 	for i := range copies {
-		if c := &copies[i]; err == nil && c.Ended && l.memberUp(c.ID) != nil {
-			err = l.Crash(c.ID, false)
+		if c := &copies[i]; err == nil && c.Ended && l.lab.memberUp(c.ID) != nil {
+			err = l.lab.Crash(c.ID, false)
 		}
 	}
 	if err == nil {
@@ -77,12 +77,12 @@ func restoreTraced(s Settings, copies []Copy, t *raftcalls.Trace) (*Lab, error) 
 		err = l.beginHere()
 	}
 	if err != nil {
-		return nil, errors.Join(err, l.Close())
+		return nil, errors.Join(err, l.lab.Close())
 	}
 	if ofEtcd {
-		l.mode = newRehearsal(l)
+		l.lab.mode = newRehearsal(l)
 	}
-	return l.Lab, nil
+	return l.lab, nil
 }
 
 // before returns the files that a member had before an old copy replaced them. They are not known, but the
@@ -122,7 +122,7 @@ func (l fromCopies) furthestAhead() (best *Copy) {
 // restoreLeader elects the member that led. It can lose, if its files were copied earlier than the others.
 func (l fromCopies) restoreLeader() error {
 	for _, c := range l.copies {
-		if c.Leads && !c.Outdated && l.memberUp(c.ID) != nil {
+		if c.Leads && !c.Outdated && l.lab.memberUp(c.ID) != nil {
 			return l.elect(c.ID)
 		}
 	}
@@ -130,10 +130,10 @@ func (l fromCopies) restoreLeader() error {
 }
 
 func (l fromCopies) elect(id view.NodeID) error {
-	if err := l.Campaign(id); err != nil {
+	if err := l.lab.Campaign(id); err != nil {
 		return err
 	}
-	return l.Settle()
+	return l.lab.Settle()
 }
 
 // restoreOutdated lets a leader learn what the outdated members have acknowledged. Then it stops them and
@@ -147,39 +147,39 @@ func (l fromCopies) restoreOutdated() error {
 		return say.Errorf("the other members cannot keep running, because none of them has files")
 	}
 	var err error
-	if l.View().Leader() == 0 {
+	if l.lab.View().Leader() == 0 {
 		err = l.elect(ahead.ID)
 	}
-	if err == nil && l.View().Leader() == 0 {
-		err = say.Errorf("the other members cannot keep running: they are no quorum of %v", l.Node(ahead.ID).Config)
+	if err == nil && l.lab.View().Leader() == 0 {
+		err = say.Errorf("the other members cannot keep running: they are no quorum of %v", l.lab.Node(ahead.ID).Config)
 	}
 	for i := range l.copies {
 		if c := &l.copies[i]; err == nil && c.Outdated {
-			if err = l.Crash(c.ID, false); err == nil {
-				err = l.replaceFiles(l.members.get(c.ID), c)
+			if err = l.lab.Crash(c.ID, false); err == nil {
+				err = l.lab.replaceFiles(l.lab.members.get(c.ID), c)
 			}
 		}
 	}
 	if err == nil {
-		err = l.Settle()
+		err = l.lab.Settle()
 	}
 	return err
 }
 
 // beginHere makes the current state of the cluster step 0.
 func (l fromCopies) beginHere() error {
-	restarted := l.recorder.Calls.Restarted()
-	l.recorder = steplog.New(newChecker(l.settings), l.settings.timing())
-	l.recorder.Calls = restarted
-	l.tick, l.round, l.lastMessage, l.resumed = 0, 0, 0, false
+	restarted := l.lab.recorder.Calls.Restarted()
+	l.lab.recorder = steplog.New(newChecker(l.lab.settings), l.lab.settings.timing())
+	l.lab.recorder.Calls = restarted
+	l.lab.tick, l.lab.round, l.lab.lastMessage, l.lab.resumed = 0, 0, 0, false
 	var newest *Copy // the one that knows the highest committed index
 	for i := range l.copies {
 		c := &l.copies[i]
 		if c.Dir != "" && (newest == nil || c.Hard.Commit > newest.Hard.Commit) {
 			newest = c
 		}
-		if l.members.get(c.ID) == nil {
-			if err := l.replaceFiles(l.ensureMember(c.ID), c); err != nil {
+		if l.lab.members.get(c.ID) == nil {
+			if err := l.lab.replaceFiles(l.lab.ensureMember(c.ID), c); err != nil {
 				return err
 			}
 		}
@@ -187,27 +187,27 @@ func (l fromCopies) beginHere() error {
 	for _, c := range l.copies {
 		switch {
 		case c.Damaged:
-			l.recorder.Emit(view.Event{Kind: view.Noted, Node: c.ID, Reason: downWithDamage(c.ID, c.damage())})
+			l.lab.recorder.Emit(view.Event{Kind: view.Noted, Node: c.ID, Reason: downWithDamage(c.ID, c.damage())})
 		case c.Outdated:
-			l.recorder.Emit(view.Event{Kind: view.Noted, Node: c.ID, Reason: say.New("%v is down and has its old files; the others remember the newer entries that it had acknowledged", c.ID)})
+			l.lab.recorder.Emit(view.Event{Kind: view.Noted, Node: c.ID, Reason: say.New("%v is down and has its old files; the others remember the newer entries that it had acknowledged", c.ID)})
 		case c.Ended:
-			l.recorder.Emit(view.Event{Kind: view.Noted, Node: c.ID, Reason: say.New("%v is down, because its process had ended", c.ID)})
+			l.lab.recorder.Emit(view.Event{Kind: view.Noted, Node: c.ID, Reason: say.New("%v is down, because its process had ended", c.ID)})
 		case c.Dir == "":
-			l.recorder.Emit(view.Event{Kind: view.Noted, Node: c.ID, Reason: say.New("%v is down, and the lab has no copy of its files", c.ID)})
+			l.lab.recorder.Emit(view.Event{Kind: view.Noted, Node: c.ID, Reason: say.New("%v is down, and the lab has no copy of its files", c.ID)})
 		}
 	}
-	l.recorder.Safety.SetCommittedBefore(newest.ID, newest.committed())
-	for _, m := range l.members {
-		l.recorder.Change(&m.now)
+	l.lab.recorder.Safety.SetCommittedBefore(newest.ID, newest.committed())
+	for _, m := range l.lab.members {
+		l.lab.recorder.Change(&m.now)
 		if m.node == nil {
 			continue
 		}
-		l.recorder.Emit(view.Event{Kind: view.Started, Node: m.id, Index: m.now.Log.Last(), Subject: view.StartFromFiles})
+		l.lab.recorder.Emit(view.Event{Kind: view.Started, Node: m.id, Index: m.now.Log.Last(), Subject: view.StartFromFiles})
 		if m.now.Role == view.Leader {
-			l.recorder.Emit(view.Event{Kind: view.RoleChanged, Node: m.id, Term: m.now.Term, Subject: view.Leader})
+			l.lab.recorder.Emit(view.Event{Kind: view.RoleChanged, Node: m.id, Term: m.now.Term, Subject: view.Leader})
 		}
 	}
-	err := l.record(view.Step{Kind: view.KindStart})
+	err := l.lab.record(view.Step{Kind: view.KindStart})
 	if errors.As(err, new(*Violated)) {
 		return nil // the copies contradict each other, and the step says how
 	}
