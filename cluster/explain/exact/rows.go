@@ -2,6 +2,7 @@ package exact
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -84,6 +85,12 @@ type builder struct {
 func (r *Ready) Rows(fold Fold, open string) Rows {
 	return (&builder{Ready: r, fold: fold, open: open, page: pageItems}).build()
 }
+
+// AllRows returns the rows without any fold, for tests. In an export_test.go, it would make Go compile the lab again.
+func AllRows(r *Ready) Rows { return (&builder{Ready: r, page: math.MaxInt32}).build() }
+
+// Values returns a struct with the fields of raft.Ready, so that a test can compare them with raft's own.
+func Values(r *Ready) any { return r.values }
 
 // RowsWithin is Rows, but returns nil if they are more than maxRows. That takes less time than making them all.
 func (r *Ready) RowsWithin(fold Fold, open string, maxRows int) Rows {

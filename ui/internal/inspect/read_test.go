@@ -1,4 +1,4 @@
-package messages_test
+package inspect
 
 import (
 	"fmt"
@@ -9,7 +9,6 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/inspect"
 	"raftviz/ui/internal/views/messages"
 )
 
@@ -20,7 +19,7 @@ func TestAReadIndexMessageHasAContextAndNoEntry(t *testing.T) {
 	f.Cursors[frame.MessagesPane] = item
 	pane := grid.New(120, 24)
 	messages.Draw(f, pane.Canvas())
-	for _, text := range []string{pane.Render(grid.Plain()), inspect.Describe(f, item).Text(), fmt.Sprint(record.InFlight(m).Entries)} {
+	for _, text := range []string{pane.Render(grid.Plain()), Describe(f, item).Text(), fmt.Sprint(record.InFlight(m).Entries)} {
 		if !strings.Contains(text, `"1"`) || strings.Contains(text, "undecodable") {
 			t.Errorf("want the context, and no entry:\n%s", text)
 		}

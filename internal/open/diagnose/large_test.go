@@ -1,4 +1,4 @@
-package datadir_test
+package diagnose_test
 
 import (
 	"context"
