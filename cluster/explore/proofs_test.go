@@ -143,7 +143,7 @@ func TestCanFindsTheHarmOfEachSafetyRule(t *testing.T) {
 func TestCanFindsNoHarmInRaft(t *testing.T) {
 	labtest.OnlyLong(t)
 	t.Parallel()
-	for seed := range 10 {
+	for seed := range labtest.Size(1, 10) {
 		if answer := askForHarm(t, "", "settle").ask(t, uint64(seed)); answer.Found {
 			t.Errorf("seed %d finds %q", seed, answer.Script)
 		}

@@ -76,7 +76,7 @@ func TestReplayFindsTheStaleReadOnlyInRaft35(t *testing.T) {
 // Raft 3.7.0 has a bug with AsyncStorageWrites, which the search finds too. So this test only asks for the broken rule.
 func TestEachRuleThatAppliesIsFoundWithAsyncStorageWrites(t *testing.T) {
 	labtest.OnlyLong(t)
-	for _, r := range rule.All() {
+	for _, r := range labtest.Sample(rule.All(), 4) {
 		if !r.Applies(true) {
 			continue
 		}

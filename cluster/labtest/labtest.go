@@ -23,10 +23,13 @@ import (
 // number of repetitions. `make test-long` sets it.
 const effortVariable = "RAFTVIZ_TEST_EFFORT"
 
+// shareVariable makes the long tests shorter again. With the value N, they run a fixed Nth of their seeds and cases.
+const shareVariable = "RAFTVIZ_TEST_SHARE"
+
 // Rounds returns the number of repetitions for a test with n repetitions by default. It is n times
 // RAFTVIZ_TEST_EFFORT, a fifth of that with -short, and at least 1.
 func Rounds(n int) int {
-	n *= effort()
+	n *= readFactor(effortVariable)
 	if short := flag.Lookup("test.short"); short != nil && short.Value.String() == "true" {
 		n /= 5
 	}
@@ -34,22 +37,34 @@ func Rounds(n int) int {
 }
 
 // Long reports whether RAFTVIZ_TEST_EFFORT makes tests longer.
-func Long() bool { return effort() > 1 }
+func Long() bool { return readFactor(effortVariable) > 1 }
 
-// Size returns long in the long tests, and short otherwise.
+// Whole reports whether the long tests run all seeds and cases. Only then can a test assert that they reach each kind.
+func Whole() bool { return Long() && readFactor(shareVariable) == 1 }
+
+// Size returns short in the short tests, and long in the whole long tests. A share gets that part of long, but no less than
+// short. If long is the smaller number, it is a stride, so a share multiplies it.
 func Size(short, long int) int {
-	if Long() {
-		return long
+	switch share := readFactor(shareVariable); {
+	case !Long():
+		return short
+	case long < short:
+		return min(short, long*share)
+	default:
+		return max(short, (long+share-1)/share)
 	}
-	return short
 }
 
-// Sample returns every nth case, beginning with the first. In the long tests it returns all cases.
+// Sample returns every nth case, beginning with the first. The whole long tests get all cases. A share gets its part, but at
+// least every nth case. It counts from the last case, so that it mostly has other cases than the short tests.
 func Sample[T any](cases []T, n int) (some []T) {
-	for i, c := range cases {
-		if i%n == 0 || Long() {
-			some = append(some, c)
-		}
+	first, stride := 0, n
+	if Long() {
+		stride = min(n, readFactor(shareVariable))
+		first = max(0, len(cases)-1) % max(1, stride)
+	}
+	for i := first; i < len(cases); i += stride {
+		some = append(some, cases[i])
 	}
 	return some
 }
@@ -61,15 +76,15 @@ func OnlyLong(t interface{ Skip(...any) }) {
 	}
 }
 
-// effort returns the value of effortVariable, 1 by default.
-func effort() int {
-	text := os.Getenv(effortVariable)
+// readFactor returns the value of an environment variable, 1 by default.
+func readFactor(variable string) int {
+	text := os.Getenv(variable)
 	if text == "" {
 		return 1
 	}
 	n, err := strconv.Atoi(text)
 	if err != nil || n < 1 {
-		panic(fmt.Sprintf("%s is %q; allowed are whole numbers from 1 on", effortVariable, text))
+		panic(fmt.Sprintf("%s is %q; allowed are whole numbers from 1 on", variable, text))
 	}
 	return n
 }
@@ -105,7 +120,7 @@ func Main(m interface{ Run() int }) int {
 		debug.SetGCPercent(400)
 	}
 	if f := flag.Lookup("rapid.checks"); f != nil {
-		_ = f.Value.Set(strconv.Itoa(Size(fewChecks, checks*effort()))) // rapid tries a fifth with -short
+		_ = f.Value.Set(strconv.Itoa(Size(fewChecks, checks*readFactor(effortVariable)))) // rapid tries a fifth with -short
 	}
 	if f := flag.Lookup("rapid.seed"); f != nil && os.Getenv("RAPID_SEED") == "" {
 		_ = f.Value.Set("1")

@@ -178,7 +178,7 @@ func search(t *testing.T, s *Session, question string) can.Answer {
 func TestNoSearchContradictsAProofAndFewFindNothingWithoutOne(t *testing.T) {
 	labtest.OnlyLong(t)
 	proved, open := 0, 0
-	for seed := range uint64(20) {
+	for seed := range uint64(labtest.Size(1, 20)) {
 		r := rand.New(rand.NewPCG(seed, 81))
 		nodes := 3 + 2*r.IntN(2)
 		setup := []string{fmt.Sprintf("cluster nodes=%d", nodes), "given logs=" + randomLogs(r, nodes)}
@@ -195,7 +195,7 @@ func TestNoSearchContradictsAProofAndFewFindNothingWithoutOne(t *testing.T) {
 			}
 		}
 	}
-	if t.Logf("%d proofs, %d not found", proved, open); proved == 0 || open*20 > proved+open {
+	if t.Logf("%d proofs, %d not found", proved, open); proved == 0 || labtest.Whole() && open*20 > proved+open {
 		t.Errorf("%d questions have a proof and %d have no answer; want at least 95 %% proofs", proved, open)
 	}
 }

@@ -13,7 +13,7 @@ import (
 )
 
 // From 0.8.0 on, a release has stepped its own small node: see testdata/released/record-debug. If the steps or the state
-// differ from a saved session, raftviz says so on stderr.
+// differ from a saved session, raftviz says so on stderr. From 0.17.0 on, lines.raft has crashes before a line.
 func TestReleasedSessionsOfAProgramKeepTheirSteps(t *testing.T) {
 	labtest.OnlyLong(t)
 	t.Parallel()
@@ -21,7 +21,7 @@ func TestReleasedSessionsOfAProgramKeepTheirSteps(t *testing.T) {
 	if len(sessions) < 2 {
 		t.Fatalf("sessions are missing: %v", sessions)
 	}
-	for _, session := range sessions {
+	for _, session := range labtest.Sample(sessions, 8) {
 		dir := t.TempDir()
 		if output, err := exec.Command("tar", "-C", dir, "-xzf", filepath.Dir(session)+"/program.tar.gz").CombinedOutput(); err != nil {
 			t.Fatalf("%v: %s", err, output)
@@ -44,7 +44,7 @@ func TestReleasedFindingsStillShowTheirBug(t *testing.T) {
 	if len(findings) == 0 {
 		t.Fatal("the findings are missing")
 	}
-	for _, finding := range findings {
+	for _, finding := range labtest.Sample(findings, 8) {
 		dir := t.TempDir()
 		if output, err := exec.Command("tar", "-C", dir, "-xzf", filepath.Dir(finding)+"/program.tar.gz").CombinedOutput(); err != nil {
 			t.Fatalf("%v: %s", err, output)

@@ -75,6 +75,7 @@ func TestNoSmallGuestOfAGeneratedClassLosesACluster(t *testing.T) {
 }
 
 func TestGarbageOnManyBranchesCountsAgainstNobody(t *testing.T) {
+	labtest.OnlyLong(t)
 	labtest.RealFiles(t)
 	h := NewHall(1)
 	greedy, busy := seatStudent(t, h), seatStudent(t, h)

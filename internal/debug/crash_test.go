@@ -4,6 +4,7 @@ package debug_test
 
 import (
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -233,13 +234,15 @@ func TestTheSmallNodeRecoversFromACrashBeforeEachLine(t *testing.T) {
 	labtest.OnlyLong(t)
 	t.Parallel()
 	p := buildWithLines(t, module(t, edited(t)), "--snapshot", "4", "--catchup", "0")
-	for name, c := range map[string]crashScene{
+	cases := map[string]crashScene{
 		"the first start":                    {2, "", "cluster"},
 		"a put and a snapshot on the leader": {1, elected, "put a 1; settle"},
 		"a put on a follower":                {2, elected + "put a 1; settle", "put a 2 via 2; settle"},
 		"a received snapshot":                {3, elected + "crash 3; put a 1; put b 2; settle; restart 3; settle", "run 1"},
 		"a restart":                          {2, elected + "put a 1; settle; put b 2; settle; put a 3; settle; crash 2", "restart 2; settle"},
-	} {
+	}
+	for _, name := range labtest.Sample(slices.Sorted(maps.Keys(cases)), 5) {
+		c := cases[name]
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			c.sweep(t, p, strings.Contains(name, "snapshot"))

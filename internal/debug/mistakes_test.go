@@ -4,6 +4,7 @@ package debug_test
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -70,7 +71,8 @@ var plantedMistakes = map[string]struct {
 func TestAScriptFindsEachPlantedMistake(t *testing.T) {
 	labtest.OnlyLong(t)
 	t.Parallel()
-	for name, tt := range plantedMistakes {
+	for _, name := range labtest.Sample(slices.Sorted(maps.Keys(plantedMistakes)), 8) {
+		tt := plantedMistakes[name]
 		t.Run(name, func(t *testing.T) {
 			r := start(t, smallNode(t, tt.edits...))
 			r.do(tt.script)

@@ -94,7 +94,7 @@ func TestUpstreamsRaftexampleIsStepped(t *testing.T) {
 				t.Errorf("the trace is %s", story)
 			}
 			killAfterEachStatement(t, p)
-			if version == "3.6" { // it takes long
+			if version == "3.6" && labtest.Whole() { // it takes long
 				loseAcknowledgedSnapshot(start(t, p))
 			}
 		})
@@ -118,7 +118,7 @@ func TestTwentyRunsHaveTheSameOutput(t *testing.T) {
 	p := smallNode(t, "	flag.Parse()\n", "	flag.Parse()\n	log.Print(*cluster)\n")
 	lines := must(script.Parse("tour", strings.ReplaceAll(tour+"; read x via 4; read y; settle", ";", "\n")))
 	var first []string
-	for round := range 20 {
+	for round := range labtest.Size(3, 20) {
 		r, output := start(t, p), new(strings.Builder)
 		if err := transcript.Run(t.Context(), lines, r.Session, output, transcript.Trace); err != nil {
 			t.Fatal(err)
@@ -140,7 +140,7 @@ func TestEachCommandWorksOrGivesAReason(t *testing.T) {
 	labtest.OnlyLong(t)
 	t.Parallel()
 	p := smallNode(t)
-	for seed := range uint64(8) {
+	for seed := range uint64(labtest.Size(1, 8)) {
 		d, r := draw.Dice(rand.New(rand.NewPCG(seed, 90)).IntN), start(t, p)
 		r.do(fmt.Sprintf("cluster nodes=%d seed=%d delay=%d", 2+d(3), seed, d(2)))
 		for range 80 {

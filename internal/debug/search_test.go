@@ -113,7 +113,8 @@ var lowThreshold = []string{"--snapshot", "100"}
 func TestTheSearchTellsAMistakeWithAScriptThatFailsUntilItIsFixed(t *testing.T) {
 	labtest.OnlyLong(t)
 	t.Parallel()
-	for name, m := range searchedMistakes {
+	for _, name := range labtest.Sample(slices.Sorted(maps.Keys(searchedMistakes)), 8) {
+		m := searchedMistakes[name]
 		t.Run(name, func(t *testing.T) {
 			p, o := withoutPlainBuild(build(t, module(t, edited(t, m.edits...)), lowThreshold...)), searchOptions(100, m.requests...)
 			o.OnlyFirst = true

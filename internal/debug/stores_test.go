@@ -4,6 +4,7 @@ package debug_test
 
 import (
 	"errors"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -92,7 +93,7 @@ func TestCompareAccusesNoCorrectProgram(t *testing.T) {
 	labtest.OnlyLong(t)
 	t.Parallel()
 	const namesNode = `fmt.Fprint(w, value)`
-	for name, tt := range map[string]struct {
+	cases := map[string]struct {
 		edits  []string
 		script string
 	}{
@@ -107,7 +108,9 @@ func TestCompareAccusesNoCorrectProgram(t *testing.T) {
 		"each GET is linearizable": {
 			[]string{"if isLinearizable && catchUp", "if _ = isLinearizable; catchUp"}, "put x 1; compare; isolate 3; compare; heal; crash 1; compare",
 		},
-	} {
+	}
+	for _, name := range labtest.Sample(slices.Sorted(maps.Keys(cases)), 3) {
+		tt := cases[name]
 		t.Run(name, func(t *testing.T) {
 			r := start(t, smallNode(t, tt.edits...))
 			r.do(elected + tt.script)

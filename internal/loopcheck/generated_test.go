@@ -127,7 +127,7 @@ func BenchmarkGenerated(b *testing.B) {
 func TestGeneratedLoopsGetTheVerdictOfTheDocumentation(t *testing.T) {
 	labtest.OnlyLong(t)
 	t.Parallel()
-	count, right, harmful := allMutants, 0, 0
+	count, right, harmful := labtest.Size(1, allMutants), 0, 0
 	for i, m := range mutants(count) {
 		if !m.wrong {
 			right++

@@ -190,7 +190,7 @@ func TestEachSlideHasWhatItsTextNames(t *testing.T) {
 		}
 	}
 	for e, reason := range unused {
-		if labtest.Long() {
+		if labtest.Whole() {
 			t.Errorf("%s needs no exception for %s, which %s", e.slide, e.item, reason)
 		}
 	}

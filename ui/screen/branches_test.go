@@ -211,7 +211,7 @@ func TestALongReplayShowsProgressAndCanBeCancelled(t *testing.T) {
 	d := &observed{Session: session.New("")}
 	s := newScreen(t, d, "cluster seed=1", "until leader != 0", "settle")
 	s.Send(tea.WindowSizeMsg{Width: 80, Height: 24})
-	at, middle := labtest.Size(6000, 150_000), labtest.Size(2048, 65536)
+	at, middle := 1000*labtest.Size(6, 150), 2048*labtest.Size(1, 32)
 	s.Do(fmt.Sprint("step ", at*4/3), fmt.Sprint("goto ", at))
 	newest, lab := s.M.trace.newest(), s.M.trace.lab
 	msgs := make(chan tea.Msg, 100)

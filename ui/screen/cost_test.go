@@ -112,7 +112,7 @@ func TestTheCostOfLookingDoesNotDependOnTheSizeOfValues(t *testing.T) {
 		t.Skip("the race detector allocates too")
 	}
 	defer debug.SetGCPercent(debug.SetGCPercent(-1)) // a collection empties pools, which then allocate for only one twin
-	for seed := range 6 {
+	for seed := range labtest.Size(1, 6) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			d := draw.Dice(rand.New(rand.NewPCG(uint64(seed), 5)).IntN)
 			start := []string{d.Setup(), "until leader != 0", "settle"}

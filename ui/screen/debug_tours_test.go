@@ -9,6 +9,7 @@ import (
 	"net/netip"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -35,7 +36,8 @@ func TestEachTourOfRaftexampleShowsItsStops(t *testing.T) {
 	built, err := debug.BuildExample(t.Context(), debug.Options{Patience: time.Minute, Lines: true})
 	succeed(t, err)
 	example := builtNode(func() *session.Session { return session.OfProgram(built) })
-	for i, tour := range lineTours {
+	for _, tour := range labtest.Sample(lineTours, 4) {
+		i := slices.IndexFunc(lineTours, func(other lineTour) bool { return other.title == tour.title })
 		t.Run(string(tour.title), func(t *testing.T) {
 			if n := len(tour.stops); n < 5 || n > 10 {
 				t.Errorf("it has %d stops", n)

@@ -50,7 +50,7 @@ func TestAWalkThroughTheSmallNode(t *testing.T) {
 		"beginning": beginsAtTheCause, "node": staysOnItsNode, "send": followsASend, "rd": hasTheExactReady, "stop": opensAtAStop,
 		"next statement": stopsAtTheNextStatement, "watch": watchesFromTheMenu, "look": onlyLooksBack, "store": showsTheStore,
 		"goroutines": showsTheGoroutines, "left out": saysWhatIsLeftOut, "panic": endsAtAPanic, "wrap": wrapsTheCode,
-		"V": opensTheSelectedCalls, "random keys": walksWithRandomKeys,
+		"V": opensTheSelectedCalls, "random keys": func(s *screen) { walksWithRandomKeys(s, labtest.Size(1, 400)) },
 	} {
 		t.Run(name, func(t *testing.T) { test(node.open(t, "settle", "campaign 1", "settle")) })
 	}
@@ -373,12 +373,12 @@ func opensTheSelectedCalls(s *screen) {
 }
 
 // walksWithRandomKeys checks that the mark is on the line of the walk, and that nothing is drawn outside the screen.
-func walksWithRandomKeys(s *screen) {
+func walksWithRandomKeys(s *screen, count int) {
 	keys := strings.Fields(`J J J J J J X X E K K Y Y L,3 L,a,down,enter down up enter esc 2 6 9 z V w tab space ) ( left } u ctrl+r
 		c R S p,enter,enter m,a b,1 b,f b,r b,x y i`)
 	sizes := [][2]int{{80, 24}, {120, 35}, {200, 55}, {44, 12}}
 	random := rand.New(rand.NewPCG(1, 0))
-	for range 400 {
+	for range count {
 		size := sizes[random.IntN(len(sizes))]
 		s.Resize(size[0], size[1])
 		pressed := keys[random.IntN(len(keys))]

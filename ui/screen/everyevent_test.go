@@ -125,7 +125,7 @@ func TestEveryKindOfEventIsShownEverywhere(t *testing.T) {
 		t.Skip("the race detector is too slow for this test, which has one goroutine")
 	}
 	lab := labWithEveryEvent(t)
-	for _, l := range []lang.Language{lang.Chinese, lang.English} {
+	for _, l := range labtest.Sample([]lang.Language{lang.Chinese, lang.English}, 2) {
 		t.Run(fmt.Sprint(l), func(t *testing.T) {
 			frametest.Speak(t, l)
 			m := newModel(session.Live(lab), grid.Plain())

@@ -104,7 +104,7 @@ func TestTheCallsThatAnAnswerNamesAreWrongInTheLoop(t *testing.T) {
 		return slices.IndexFunc(stages, func(s view.Stage) bool { return calls[s.String()] == call })
 	}
 	named := regexp.MustCompile(`^The loop (?:lacks|calls (\S+) before) (\S+)\. `)
-	for seed := range uint64(30) {
+	for seed := range uint64(labtest.Size(1, 30)) {
 		stages := view.Stages()
 		rand.New(rand.NewPCG(seed, 0)).Shuffle(len(stages), func(i, j int) { stages[i], stages[j] = stages[j], stages[i] })
 		stages = slices.DeleteFunc(stages, func(s view.Stage) bool { return s == view.Stages()[seed%6] || s == view.Stage(seed%9) })

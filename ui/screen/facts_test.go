@@ -2,6 +2,7 @@ package screen
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -151,7 +152,8 @@ func isRun(situation string, nodes int) bool {
 }
 
 func TestWhatViewOneTells(t *testing.T) {
-	for name, commands := range situations {
+	for _, name := range labtest.Sample(slices.Sorted(maps.Keys(situations)), 4) {
+		commands := situations[name]
 		for _, nodes := range []int{3, 4, 5} {
 			if !isRun(name, nodes) {
 				continue

@@ -39,9 +39,13 @@ func atHome(in lang.Language, speed float64) Options {
 // The first steps of the README and the guide are this run. Its long form is slow enough for the motions between the Readies.
 func TestANewcomerSeesEachReadyOfTheMainJobWithin55Keys(t *testing.T) {
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
+	speed := 64.0
+	if labtest.Long() {
+		speed = 4
+	}
 	for _, in := range labtest.Sample(lang.Languages(), 2) {
 		t.Run(in.Code(), func(t *testing.T) {
-			u := startNewcomer(t, in, float64(labtest.Size(64, 4)))
+			u := startNewcomer(t, in, speed)
 			for _, keys := range []string{"down down enter", "p enter enter", "m right r", "Z m a"} {
 				u.press(strings.Fields(keys)...)
 				u.watchReadies()

@@ -37,7 +37,7 @@ func TestMonkeys(t *testing.T) {
 	events := labtest.Size(50, labtest.Rounds(500))
 	t.Chdir(t.TempDir()) // some monkeys save files
 	seen := &coverage{count: map[string]int{}}
-	if labtest.Long() {
+	if labtest.Whole() {
 		t.Cleanup(func() { seen.check(t) })
 	}
 	for seed := range uint64(labtest.Size(2, monkeys)) {

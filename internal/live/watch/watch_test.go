@@ -405,8 +405,12 @@ func TestAPausedWatcherRecordsNothingAndCatchesUp(t *testing.T) {
 	p.await("n2 is watched", func() bool { return p.watched(1, 2) })
 	lab := p.lab(1)
 	p.pause(1)
+	behind := 500
+	if labtest.Long() {
+		behind = 2 * maxBehind
+	}
 	steps, before := lab.Len(), p.lab(2).Len()
-	for p.lab(2).Len() < before+labtest.Size(500, 2*maxBehind) {
+	for p.lab(2).Len() < before+behind {
 		p.putMany(2, 20)
 	}
 	for i := steps; i < lab.Len(); i++ {

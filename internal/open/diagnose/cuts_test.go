@@ -33,7 +33,7 @@ func claimsOf(t *testing.T, report []byte) []claim {
 // The truth of a recording is that of its whole logs, so it judges each statement about a part.
 func TestACertainStatementOutlastsACutAndALaterFault(t *testing.T) {
 	labtest.OnlyLong(t)
-	const cutsOfEach = 150
+	cutsOfEach := labtest.Size(1, 150)
 	files := unpack(t, "testdata/accuracy/recordings.tar.xz")
 	dirs, err := fs.ReadDir(files, ".")
 	check(t, err)

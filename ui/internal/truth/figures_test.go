@@ -56,7 +56,7 @@ func TestEachFigureIsTrue(t *testing.T) {
 	for _, f := range figures {
 		j.patterns = append(j.patterns, regexp.MustCompile(f.pattern))
 	}
-	for seed := 1; seed <= 100; seed++ {
+	for seed := 1; seed <= labtest.Size(1, 100); seed++ {
 		r, random := generate(seed), rand.New(rand.NewPCG(uint64(seed), 0))
 		for _, size := range [][2]int{{50, 60}, {80, 24}, {120, 40}, {200, 60}} {
 			at := random.IntN(r.lab.Len())
@@ -81,7 +81,7 @@ func TestEachFigureIsTrue(t *testing.T) {
 		_ = r.session.Close()
 	}
 	for i, f := range figures {
-		if j.judged[i] == 0 {
+		if j.judged[i] == 0 && labtest.Whole() {
 			t.Errorf("no screen has %q in the pane %v", f.pattern, f.pane)
 		}
 	}

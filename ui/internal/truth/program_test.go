@@ -32,12 +32,12 @@ var programSpeakers = append([]string{"why", "why, the cause", "causes", "trace"
 func TestEachStatementAboutAProgramIsTrue(t *testing.T) {
 	labtest.OnlyLong(t)
 	open := buildSmallNode(t)
-	for _, scene := range programScenes {
+	for _, scene := range labtest.Sample(programScenes, 2) {
 		t.Run(scene.name, func(t *testing.T) { scene.play(t, open) })
 	}
 	t.Run("seeds", func(t *testing.T) {
 		const stepsOfRun = 4
-		first, last := chosenSeeds(t, 8)
+		first, last := chosenSeeds(t, labtest.Size(1, 8))
 		j := judge{}
 		for seed := first; seed <= last; seed++ {
 			r := generateOnProgram(t, seed, open)

@@ -20,7 +20,7 @@ import (
 
 var (
 	firstSeed = flag.Uint64("seed", 1, "the seed of the first generated script")
-	scripts   = flag.Uint64("scripts", 20, "the number of generated scripts for each program")
+	scripts   = flag.Int("scripts", 20, "the number of generated scripts for each program")
 )
 
 // symptom says how a row shows in a comparison.
@@ -154,17 +154,17 @@ func (c *comparison) hasRemark(r *row, s symptom, ofLab fact) bool {
 func TestTheSmallNodeDiffersOnlyAsListed(t *testing.T) {
 	labtest.OnlyLong(t)
 	t.Parallel()
-	compareAll(t, SmallNode, smallNodeFolder(t), "--snapshot", "20", "--catchup", "5")
+	compareAll(t, SmallNode, labtest.Size(0, *scripts), smallNodeFolder(t), "--snapshot", "20", "--catchup", "5")
 }
 
 func TestRaftexampleDiffersOnlyAsListed(t *testing.T) {
 	labtest.OnlyLong(t)
 	t.Parallel()
-	compareAll(t, Raftexample, raftexampleFolder(t))
+	compareAll(t, Raftexample, labtest.Size(0, *scripts), raftexampleFolder(t))
 }
 
 // compareAll builds a program, and compares the example of each row and the generated scripts.
-func compareAll(t *testing.T, of Program, dir string, arguments ...string) {
+func compareAll(t *testing.T, of Program, scripts int, dir string, arguments ...string) {
 	built := must(debug.Build(t.Context(), dir, arguments, time.Minute))
 	for _, r := range table {
 		if _, hasSymptom := symptoms[r.name]; r.of&of == 0 || !hasSymptom && r.name != "dropped read" && r.name != "timeout" {
@@ -177,7 +177,7 @@ func compareAll(t *testing.T, of Program, dir string, arguments ...string) {
 		})
 	}
 	counts := map[string]int{}
-	for seed := *firstSeed; seed < *firstSeed+*scripts; seed++ {
+	for seed := *firstSeed; seed < *firstSeed+uint64(scripts); seed++ {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			lines := generate(t, of, seed)
 			needed, compared := compare(t, of, session.OfProgram(built), lines)

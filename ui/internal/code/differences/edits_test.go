@@ -73,7 +73,7 @@ func TestAnEditedLoopDoesTheSameHarmInTheSmallNode(t *testing.T) {
 	if *searchRuns > 0 {
 		question = "explore runs=100 as-code"
 	}
-	for _, loop := range editedLoops() {
+	for _, loop := range labtest.Sample(editedLoops(), 8) {
 		t.Run(loop.String(), func(t *testing.T) {
 			lab := session.New("")
 			defer lab.Close()
