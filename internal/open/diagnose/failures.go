@@ -219,6 +219,12 @@ var failures = []failure{
 		fix:         []*say.Text{say.New("start this member with the version of the others. Since etcd 3.6, `etcdctl downgrade enable` prepares a downgrade")},
 	}, {
 		cause:       WrongSettings,
+		parts:       []string{"illegal v2store content", "disallowed custom content in v2store", "disallowed v2 WAL"},
+		clause:      say.New("it refuses data of the v2 API"),
+		explanation: say.New("etcd 3.6 ends if a snapshot has keys, users or roles of the v2 API, or if an entry after it is a request of that API. Both can also come from the leader. This does not damage the files"),
+		fix:         texts(say.New("run etcd 3.5 again, without --v2-deprecation. Move the v2 data that you need to the v3 API, and delete it in the v2 API. Restart each member without --enable-v2 and with --snapshot-count=1, until it has taken a new snapshot. Then remove that flag, and upgrade")),
+	}, {
+		cause:       WrongSettings,
 		probable:    true,
 		parts:       []string{incompatible},
 		clause:      say.New("its version does not fit that of the cluster"),

@@ -173,3 +173,23 @@ func TestAFailedStartInASharedLogHasItsWriter(t *testing.T) {
 		t.Errorf("only a second process has ended:\n%s", r)
 	}
 }
+
+// etcd 3.6 checks the snapshot at its start, a snapshot from the leader, and each entry that it applies.
+func TestEachRefusalOfV2DataIsKnown(t *testing.T) {
+	t.Parallel()
+	const (
+		content = " | error=detected disallowed custom content in v2store for stage --v2-deprecation=write-only\n"
+		request = "detected disallowed v2 WAL for stage --v2-deprecation=write-only"
+		starts  = "b1 0 starting an etcd server | data-dir=/data\n"
+		atStart = starts + "b1 1 illegal v2store content | level=error" + content
+		refuses = "it refuses data of the v2 API"
+	)
+	checkStories(t, map[string]storyCase{
+		"at the start":              {atStart + "b1 1 discovery failed | level=fatal" + content, "wrong-settings b1", refuses, "does not know"},
+		"without the last line":     {atStart, "wrong-settings? b1", refuses, "no cause"},
+		"a received snapshot":       {led + "b1 50 illegal v2store content | level=panic" + content, "wrong-settings b1", refuses, "does not know"},
+		"a panic without the error": {led + "b1 50 illegal v2store content | level=panic", "wrong-settings b1", refuses, "does not know"},
+		"only the last line":        {starts + "b1 1 discovery failed | level=fatal" + content, "wrong-settings b1", refuses, "does not know"},
+		"an entry":                  {led + "b1 50 " + request + " | level=panic | method=PUT", "wrong-settings b1", "--snapshot-count=1", "does not know"},
+	})
+}
