@@ -3,7 +3,6 @@ package cluster
 import (
 	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/node"
-	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -65,7 +64,7 @@ func isOutOfRange(applied uint64, d *view.Disk) bool {
 	return applied > d.Commit || applied < d.Snapshot
 }
 
-// keptStore returns the store of node id, which must be down, and one of the lab's own nodes with the usual Ready loop.
+// keptStore returns the store of node id, which must be down, and one of the lab's own nodes.
 func (l *Lab) keptStore(id view.NodeID) (*node.KeptStore, error) {
 	if l.Live() != nil || l.Copied() || l.processes != nil {
 		return nil, say.Errorf("restart: applied= works only with the lab's own nodes; restart without it")
@@ -74,10 +73,6 @@ func (l *Lab) keptStore(id view.NodeID) (*node.KeptStore, error) {
 	switch {
 	case err != nil:
 		return nil, err
-	case m.loop != view.Loop{} || m.program != nil:
-		return nil, say.Errorf(`restart: applied= needs the usual Ready loop; "loop %d default" restores it`, id)
-	case m.broken&^rule.Algorithm != 0:
-		return nil, say.Errorf(`restart: applied= needs the usual Ready loop, but %v has the fault %v; "obey" ends it`, id, m.broken&^rule.Algorithm)
 	case m.store == nil:
 		return nil, say.Errorf("restart: %v has no store that it could keep; restart it without applied=", id)
 	}

@@ -112,12 +112,12 @@ var descriptions = [count]description{
 		against: SaveBeforeApply,
 		summary: "applies entries and answers clients before it saves them",
 		effect:  "violates durability",
-		text: "The publish stage runs before save-wal. This does no harm on a follower, because a quorum has saved an " +
-			"entry before raft commits it. But a single member is its own quorum: raft commits its entry at once, and " +
-			"one Ready asks both to save and to apply it. If the node applies the entry first, the client learns that " +
-			"the write is done. If the node then crashes before it saves the entry, the write is lost. etcd 3.5 had " +
-			"this bug: it passed the entries to its applier before it called Save (server/etcdserver/raft.go; etcd " +
-			"issue 14370). From raft 3.6 on, a node counts its own entry only at Advance, so this order does no harm there.",
+		text: "The publish stage runs before save-wal. A store on disk can then be ahead of the log after a crash, and raft panics at " +
+			"\"restart N applied=store\". With a store that is only in memory, this order does no harm on a follower, because a quorum has saved an " +
+			"entry before raft commits it. But a single member is its own quorum: raft commits its entry at once, and one Ready asks both to " +
+			"save and to apply it. If the node applies the entry first, the client learns that the write is done. If the node then crashes before it " +
+			"saves the entry, the write is lost. etcd 3.5 had this bug: it passed the entries to its applier before it called Save " +
+			"(server/etcdserver/raft.go; etcd issue 14370). From raft 3.6 on, a node counts its own entry only at Advance, so it cannot lose that write.",
 	},
 	ApplyBeforeCommit: {
 		name:    "apply-before-commit",

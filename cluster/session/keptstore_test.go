@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
 )
 
@@ -130,13 +131,11 @@ func TestASavedSnapshotReplacesAnOlderKeptStore(t *testing.T) {
 	}
 }
 
-func TestOnlyAnOwnNodeWithTheUsualLoopKeepsItsStore(t *testing.T) {
+func TestOnlyANodeThatIsDownWithItsFilesKeepsItsStore(t *testing.T) {
 	t.Parallel()
 	for script, want := range map[string]string{
-		"loop 2 send save-wal append-storage publish advance; crash 2": `restart: applied= needs the usual Ready loop; "loop 2 default" restores it`,
-		"violate load-snapshot-late; crash 2":                          `restart: applied= needs the usual Ready loop, but n2 has the fault load-snapshot-late; "obey" ends it`,
-		"crash 2; wipe 2":                                              "restart: n2 has no store that it could keep; restart it without applied=",
-		"crash 3":                                                      "restart: n2 is up; these nodes are down: 3",
+		"crash 2; wipe 2": "restart: n2 has no store that it could keep; restart it without applied=",
+		"crash 3":         "restart: n2 is up; these nodes are down: 3",
 	} {
 		mustFail(t, scripted(t, "cluster"+withPut+script), "restart 2 applied=0", want)
 	}
@@ -241,5 +240,35 @@ func TestReleasedSessionsKeepARemovedNodeThatRanOn(t *testing.T) {
 	loadsWhole(t, s, readFile(t, "testdata/removed-15da7045.raft"))
 	if loadsWhole(t, s, mustSave(t, s)); !s.View().Node(1).Up {
 		t.Error("n1 is down")
+	}
+}
+
+// A follower that applies before it saves has a store that is ahead of its log, also with raft 3.7.
+func TestAStoreThatIsAheadOfTheSavedCommitIndexMakesRaftPanic(t *testing.T) {
+	t.Parallel()
+	const appliesFirst = "loop 2 save-snapshot apply-snapshot publish save-wal append-storage send trigger-snapshot advance"
+	for _, cluster := range eachRaft[:2] {
+		for _, change := range []string{appliesFirst, "violate publish-before-save on 2"} {
+			s := scripted(t, cluster+"; settle; campaign 1; settle; "+change+"; put x 1; until node(2).applied == 5; crash 2; restart 2 applied=store")
+			if got := s.View().Node(2).Failure; got == nil || !strings.Contains(got.String(), "applied(5) is out of range") {
+				t.Errorf("%s; %s: n2 has failed with %v", cluster, change, got)
+			}
+		}
+	}
+}
+
+func TestAKeptStoreAppliesNoEntryTwiceWithAChangedLoop(t *testing.T) {
+	t.Parallel()
+	changes := []string{"loop 2 send save-wal append-storage publish advance"}
+	for _, r := range rule.All() {
+		if r.Applies(false) {
+			changes = append(changes, "violate "+r.String()+" on 2")
+		}
+	}
+	for _, change := range changes {
+		s := scripted(t, "cluster"+withPut+"stop 2; "+change+`; restart 2 applied=0; ready 2; expect node(2).up && node(2).kv.n == "7"`)
+		if again := sinceStart(s, 2, view.Applied); len(again) > 0 {
+			t.Errorf("%s: %v", change, again)
+		}
 	}
 }

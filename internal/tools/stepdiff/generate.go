@@ -150,7 +150,7 @@ func (g *generator) restart() {
 	}
 }
 
-// restartWithStore breaks the node's rules only after the command "restart", which would refuse them.
+// restartWithStore breaks the node's rules only after the command "restart", because 0.17.0 refuses it with them.
 func (g *generator) restartWithStore(n *view.Node) {
 	for _, r := range n.Broken.Rules() {
 		g.do("obey %v on %v", r, n.ID)
