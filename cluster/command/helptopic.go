@@ -41,9 +41,12 @@ func helpOn(topic string) say.Sayer {
 	if s := findTyped(topic); s != nil {
 		return s.helpText(text)
 	}
-	for _, r := range rule.Every.Rules() {
-		if r.String() == topic {
-			return rules(r)
+	if r, err := rule.Parse(topic); err == nil {
+		return rules(r)
+	}
+	for _, o := range rule.Obligations() {
+		if o.String() == topic {
+			return say.Line("%v is an obligation of the Ready contract:\n%s\nharm of a breach: %s\nsource: %s", o, o.Summary(), o.Harm(), o.Source())
 		}
 	}
 	return nil

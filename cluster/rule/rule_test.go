@@ -88,7 +88,7 @@ func TestEachObligationHasANameASummaryAndASource(t *testing.T) {
 		t.Fatalf("the obligations are %v", all)
 	}
 	for _, o := range all {
-		if o.String() == "" || !strings.Contains(string(o.Summary()), " ") || o.Source() == "" {
+		if o.String() == "" || !strings.Contains(string(o.Summary()), " ") || o.Source() == "" || o.Harm() == "" {
 			t.Errorf("obligation %d is %q, %q, %q", o, o, o.Summary(), o.Source())
 		}
 	}

@@ -6,10 +6,12 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/say"
+	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/code/raftexample"
 	"raftviz/ui/internal/glossary"
 	"raftviz/ui/internal/inspect"
+	"raftviz/ui/internal/pane/eventlook"
 	"raftviz/ui/internal/pane/signs"
 	"raftviz/ui/screen/keyaction"
 )
@@ -29,7 +31,14 @@ func findTerm(name string) (title string, paragraphs []say.Sayer) {
 		t, ok = glossary.Search(name)
 	}
 	asSign := explainSigns(name, signs.FindNamed)
-	if !ok && asSign == nil && raftexample.Find(name) == nil {
+	for k := range view.EventKind(view.NumEventKinds()) {
+		if !ok && k.String() == name {
+			t, _ = glossary.Of(eventlook.TermOf(k))
+			return name, append(asSign, say.New("%s is a kind of event, as JSON names it.", name), t.InFull())
+		}
+	}
+	isCompound := strings.ContainsAny(name, ".-") && !strings.ContainsAny(name, " 0123456789") // its words alone mean other things
+	if !ok && asSign == nil && !isCompound && raftexample.Find(name) == nil {
 		asSign = explainSigns(name, signs.FindIn) // it may be copied from the screen, as "probe paused" is
 	}
 	if id := raftexample.Find(name); !ok && id != nil && asSign != nil {

@@ -25,15 +25,15 @@ type Term struct {
 // explainedBy has words of the screen and of raft's source, in lower case, that the text about another term explains.
 var explainedBy = map[string]string{
 	"probe": "State", "replicate": "State", "stateprobe": "State", "statereplicate": "State", "statesnapshot": "State",
-	"inflights":        "Inflight",
+	"inflights": "Inflight", "islearner": "Learner",
 	"majority":         "quorum",
 	"election-timeout": "election", "--election-timeout": "election",
 	"heartbeat-interval": "heartbeat interval", "--heartbeat-interval": "heartbeat interval",
 	"ms": "tick", "milliseconds": "tick",
 	"204":      "request",
 	"breached": "breach", "node.status": "Status", "wal.releaselockto": "ReleaseLockTo",
-	"wal.savesnapshot": "walpb.Snapshot",
-	"confc":            "node.run", "readyc": "node.run",
+	"wal.savesnapshot": "walpb.Snapshot", "wal.validsnapshotentries": "ValidSnapshotEntries", "message.from": "message", "message.to": "message",
+	"confc": "node.run", "readyc": "node.run",
 	"node.step": "raft.Step", "rawnode.step": "raft.Step",
 	"probesent": "Paused", "msgappflowpaused": "Paused", "ispaused": "Paused",
 	"progresstracker": "progress",

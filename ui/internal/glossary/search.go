@@ -57,7 +57,16 @@ var learnersWords = map[string]string{
 	"leader-completeness": "election restriction, up-to-date",
 }
 
-// Search is like Of, but also knows the words of learners. It ignores blanks, hyphens and the s of a plural.
+// fieldsOf has the fields of a type that the term with the field's name explains. Others have their own: "message Commit".
+var fieldsOf = map[string]string{
+	"hardstate": "term vote commit", "state": "term vote commit", "node": "term vote commit lead applied role voters learners", "entry": "term index",
+	"status": "term vote commit lead raftstate applied progress", "snapshot": "metadata.index metadata.term", "metadata": "index term", "raft": "lead msgs",
+	"ready": "softstate hardstate readstates committedentries messages mustsync", "softstate": "lead raftstate", "message": "logterm entries snapshot reject rejecthint context responses",
+	"progress": "match next state pendingsnapshot recentactive probesent inflights islearner", "raftlog": "committed applied unstable maybeappend maybecommit",
+	"confstate": "voters learners votersoutgoing learnersnext autoleave", "rd": "softstate hardstate readstates entries snapshot committedentries messages mustsync",
+}
+
+// Search is like Of, but also knows the words of learners. It ignores blanks, dots, hyphens and the s of a plural.
 func Search(text string) (t Term, ok bool) {
 	want := folded(text)
 	isWanted := func(name string) bool { return folded(name) == want }
@@ -73,8 +82,12 @@ func Search(text string) (t Term, ok bool) {
 	if i := slices.IndexFunc(names, isWanted); i >= 0 {
 		return Of(names[i])
 	}
-	if dot := strings.LastIndexByte(text, '.'); dot >= 0 { // such as Progress.Match
-		return Search(text[dot+1:])
+	if owner, name, isQualified := strings.Cut(text, "."); isQualified {
+		isOfPackage := slices.Contains([]string{"raft", "raftpb", "tracker"}, owner) && name != strings.ToLower(name)
+		if isOfPackage || slices.Contains(strings.Fields(fieldsOf[strings.ToLower(owner)]), strings.ToLower(name)) {
+			return Search(name)
+		}
+		return Term{}, false
 	}
 	if t, ok := Of(want); ok {
 		return t, true
@@ -92,7 +105,7 @@ func beginningWith(text string) (t Term, ok bool) {
 	return found[0], true
 }
 
-var separators = strings.NewReplacer(" ", "", "-", "", "_", "", "()", "")
+var separators = strings.NewReplacer(" ", "", ".", "", "-", "", "_", "", "()", "")
 
 // folded returns the same text for all spellings of a name.
 func folded(name string) string {

@@ -90,43 +90,43 @@ var configFields = NameSection{Title: "raft.Config", Names: []Identifier{
 // entryTypes describes the types of package raftpb that publishEntries tells apart.
 var entryTypes = NameSection{Title: "Types of entries and changes", Names: []Identifier{
 	{
-		Name: "EntryType",
+		Name: "EntryType", Of: "raftpb",
 		Does: "says what an entry has: `EntryNormal`, `EntryConfChange` or `EntryConfChangeV2`",
 	},
 	{
-		Name: "EntryNormal", Try: ":put x 1",
+		Name: "EntryNormal", Of: "raftpb", Try: ":put x 1",
 		Does: "is the type of an entry with data of the program, such as a put. A new leader appends a no-op, which `publishEntries` skips.",
 	},
 	{
-		Name: "EntryConfChange", Try: ":add 4",
+		Name: "EntryConfChange", Of: "raftpb", Try: ":add 4",
 		Does: "is the type of an entry with a ConfChange, which changes one member. `publishEntries` gives it to `ApplyConfChange`.",
 	},
 	{
-		Name: "EntryConfChangeV2", Versions: "≥ 3.4", Try: ":change +4 -3",
+		Name: "EntryConfChangeV2", Of: "raftpb", Versions: "≥ 3.4", Try: ":change +4 -3",
 		Does: "is the type of an entry with a `ConfChangeV2`. raftexample neither proposes nor applies it.",
 	},
 	{
-		Name: "ConfChangeV2", Versions: "≥ 3.4", Try: ":change +4 -3",
+		Name: "ConfChangeV2", Of: "raftpb", Versions: "≥ 3.4", Try: ":change +4 -3",
 		Does: "can change several members at once, through a joint configuration. An empty one ends the joint configuration.",
 	},
 	{
-		Name: "ConfChangeType",
+		Name: "ConfChangeType", Of: "raftpb",
 		Does: "says what a change does: `ConfChangeAddNode`, `ConfChangeAddLearnerNode`, `ConfChangeRemoveNode` or `ConfChangeUpdateNode`",
 	},
 	{
-		Name: "ConfChangeAddNode", Try: ":add 4",
+		Name: "ConfChangeAddNode", Of: "raftpb", Try: ":add 4",
 		Does: "adds a voter, or promotes a learner. raftexample proposes it for a POST, with the member's URL as `Context`.",
 	},
 	{
-		Name: "ConfChangeAddLearnerNode", Versions: "≥ 3.3", Try: ":add 4 learner",
+		Name: "ConfChangeAddLearnerNode", Of: "raftpb", Versions: "≥ 3.3", Try: ":add 4 learner",
 		Does: "adds a learner, or makes a voter a learner. raftexample does not propose it.",
 	},
 	{
-		Name: "ConfChangeRemoveNode", Try: ":remove 3",
+		Name: "ConfChangeRemoveNode", Of: "raftpb", Try: ":remove 3",
 		Does: "removes a member. raftexample proposes it for a DELETE.",
 	},
 	{
-		Name: "ConfChangeUpdateNode",
+		Name: "ConfChangeUpdateNode", Of: "raftpb",
 		Does: "changes nothing in raft. etcd uses it for new URLs of a member, and raftexample does not propose it.",
 	},
 }}

@@ -4,39 +4,39 @@ package raftexample
 var Sections = []NameSection{
 	{Title: "Channels", Names: []Identifier{
 		{
-			Name: "proposeC", Writers: "kvstore.Propose", Readers: "serveChannels", Try: ":put x 1",
+			Name: "proposeC", Of: "raftNode", Writers: "kvstore.Propose", Readers: "serveChannels", Try: ":put x 1",
 			Does: "carries a put, encoded with gob, from the kvstore to raft",
 		},
 		{
-			Name: "confChangeC", Writers: "ServeHTTP", Readers: "serveChannels", Try: ":add 4",
+			Name: "confChangeC", Of: "raftNode", Writers: "ServeHTTP", Readers: "serveChannels", Try: ":add 4",
 			Does: "carries a membership change from the REST API to raft. It does not go through the kvstore, although many drawings show this.",
 		},
 		{
-			Name: "commitC", Writers: "publishEntries, publishSnapshot", Readers: "readCommits", Try: ":put x 1",
+			Name: "commitC", Of: "raftNode", Writers: "publishEntries, publishSnapshot", Readers: "readCommits", Try: ":put x 1",
 			Does: "carries committed puts to the kvstore. nil means: load the newest snapshot. Up to 3.4, nil also meant: the replay is done.",
 		},
 		{
-			Name: "applyDoneC", Versions: "≥ 3.5", Writers: "readCommits", Readers: "maybeTriggerSnapshot", Try: ":put x 1",
+			Name: "applyDoneC", Of: "commit", Versions: "≥ 3.5", Writers: "readCommits", Readers: "maybeTriggerSnapshot", Try: ":put x 1",
 			Does: "is closed when the kvstore has applied the puts of a `commit`. A snapshot waits only for that of its own Ready.",
 		},
 		{
-			Name: "errorC", Writers: "stop, writeError", Readers: "serveHTTPKVAPI, readCommits", Try: ":stop 1",
+			Name: "errorC", Of: "raftNode", Writers: "stop, writeError", Readers: "serveHTTPKVAPI, readCommits", Try: ":stop 1",
 			Does: "carries an error of the transport. When it is closed, the program ends.",
 		},
 		{
-			Name: "snapshotterReady", Writers: "startRaft", Readers: "main", Try: ":crash 2, :restart 2",
+			Name: "snapshotterReady", Of: "raftNode", Writers: "startRaft", Readers: "main", Try: ":crash 2, :restart 2",
 			Does: "carries the snapshotter, once. Up to 3.4 this comes before the replay of the WAL, from 3.5 on after it.",
 		},
 		{
-			Name: "stopc", Writers: "serveChannels", Readers: "serveChannels, publishEntries, maybeTriggerSnapshot", Try: ":stop 1",
+			Name: "stopc", Of: "raftNode", Writers: "serveChannels", Readers: "serveChannels, publishEntries, maybeTriggerSnapshot", Try: ":stop 1",
 			Does: "ends the event loop. It is closed when `proposeC` or `confChangeC` is closed. `main` closes them only when it returns, so only raftexample's tests stop a node in this way.",
 		},
 		{
-			Name: "httpstopc", Writers: "stopHTTP", Readers: "serveRaft, stoppableListener.Accept", Try: ":stop 1",
+			Name: "httpstopc", Of: "raftNode", Writers: "stopHTTP", Readers: "serveRaft, stoppableListener.Accept", Try: ":stop 1",
 			Does: "is closed to end the server for the other nodes",
 		},
 		{
-			Name: "httpdonec", Writers: "serveRaft", Readers: "stopHTTP", Try: ":stop 1",
+			Name: "httpdonec", Of: "raftNode", Writers: "serveRaft", Readers: "stopHTTP", Try: ":stop 1",
 			Does: "is closed when the server for the other nodes has ended",
 		},
 	}},
@@ -46,7 +46,7 @@ var Sections = []NameSection{
 			Does: "is the REST API. It has the fields `store` and `confChangeC`.",
 		},
 		{
-			Name: "store", Writers: "serveHTTPKVAPI", Readers: "ServeHTTP", Try: ":put x 1",
+			Name: "store", Of: "httpKVAPI", Writers: "serveHTTPKVAPI", Readers: "ServeHTTP", Try: ":put x 1",
 			Does: "is the kvstore, for PUT and GET",
 		},
 		{
@@ -54,11 +54,11 @@ var Sections = []NameSection{
 			Does: "is the store of one node. It also has `proposeC` and `snapshotter`.",
 		},
 		{
-			Name: "mu", Writers: "readCommits, recoverFromSnapshot", Readers: "Lookup, getSnapshot",
+			Name: "mu", Of: "kvstore", Writers: "readCommits, recoverFromSnapshot", Readers: "Lookup, getSnapshot",
 			Does: "guards the map, because HTTP requests read it while `readCommits` writes it",
 		},
 		{
-			Name: "kvStore", Writers: "readCommits, recoverFromSnapshot", Readers: "Lookup, getSnapshot", Try: ":put x 1",
+			Name: "kvStore", Of: "kvstore", Writers: "readCommits, recoverFromSnapshot", Readers: "Lookup, getSnapshot", Try: ":put x 1",
 			Does: "is the map with all keys and values",
 		},
 		{
@@ -66,11 +66,11 @@ var Sections = []NameSection{
 			Does: "is one put, with the fields `Key` and `Val`. gob encodes it.",
 		},
 		{
-			Name: "Key", Writers: "kvstore.Propose", Readers: "readCommits", Try: ":put /x 1",
+			Name: "Key", Of: "kv", Writers: "kvstore.Propose", Readers: "readCommits", Try: ":put /x 1",
 			Does: "is the key: the URI of the request, with its first slash",
 		},
 		{
-			Name: "Val", Writers: "kvstore.Propose", Readers: "readCommits", Try: ":put /x 1",
+			Name: "Val", Of: "kv", Writers: "kvstore.Propose", Readers: "readCommits", Try: ":put /x 1",
 			Does: "is the value: the body of the request",
 		},
 		{
@@ -78,71 +78,71 @@ var Sections = []NameSection{
 			Does: "runs raft for one node: it has the library's `node`, the files, the transport and the event loop",
 		},
 		{
-			Name: "id", Writers: "newRaftNode", Readers: "startRaft, serveRaft, publishEntries",
+			Name: "id", Of: "raftNode", Writers: "newRaftNode", Readers: "startRaft, serveRaft, publishEntries",
 			Does: "is the number of the node. It is also the position of its URL in `peers`, from 1.",
 		},
 		{
-			Name: "peers", Writers: "newRaftNode", Readers: "startRaft, serveRaft",
+			Name: "peers", Of: "raftNode", Writers: "newRaftNode", Readers: "startRaft, serveRaft",
 			Does: "has the URLs of all nodes",
 		},
 		{
-			Name: "join", Writers: "newRaftNode", Readers: "startRaft", Try: ":add 4",
+			Name: "join", Of: "raftNode", Writers: "newRaftNode", Readers: "startRaft", Try: ":add 4",
 			Does: "says whether the node joins a running cluster. Then it starts with an empty log.",
 		},
 		{
-			Name: "waldir", Writers: "newRaftNode", Readers: "startRaft, loadSnapshot, openWAL", Try: ":show disk 1",
+			Name: "waldir", Of: "raftNode", Writers: "newRaftNode", Readers: "startRaft, loadSnapshot, openWAL", Try: ":show disk 1",
 			Does: "is the directory of the WAL: `raftexample-1` for node 1",
 		},
 		{
-			Name: "snapdir", Writers: "newRaftNode", Readers: "startRaft", Try: ":show disk 1",
+			Name: "snapdir", Of: "raftNode", Writers: "newRaftNode", Readers: "startRaft", Try: ":show disk 1",
 			Does: "is the directory of the snapshot files: `raftexample-1-snap`",
 		},
 		{
-			Name: "getSnapshot", Writers: "newRaftNode", Readers: "maybeTriggerSnapshot", Try: ":snapshot 1",
+			Name: "getSnapshot", Of: "raftNode", Writers: "newRaftNode", Readers: "maybeTriggerSnapshot", Try: ":snapshot 1",
 			Does: "is the function `kvstore.getSnapshot`",
 		},
 		{
-			Name: "lastIndex", Versions: "≤ 3.4", Writers: "replayWAL", Readers: "publishEntries", Try: ":walk nil",
+			Name: "lastIndex", Of: "raftNode", Versions: "≤ 3.4", Writers: "replayWAL", Readers: "publishEntries", Try: ":walk nil",
 			Does: "is the last index in the WAL at the start. When this entry is published, a nil follows on `commitC`.",
 		},
 		{
-			Name: "confState", Writers: "serveChannels, publishEntries, publishSnapshot", Readers: "maybeTriggerSnapshot, processMessages", Try: ":walk confstate",
+			Name: "confState", Of: "raftNode", Writers: "serveChannels, publishEntries, publishSnapshot", Readers: "maybeTriggerSnapshot, processMessages", Try: ":walk confstate",
 			Does: "has the members, as of `appliedIndex`. Each snapshot has them.",
 		},
 		{
-			Name: "snapshotIndex", Writers: "serveChannels, publishSnapshot, maybeTriggerSnapshot", Readers: "maybeTriggerSnapshot", Try: ":snapshot 1",
+			Name: "snapshotIndex", Of: "raftNode", Writers: "serveChannels, publishSnapshot, maybeTriggerSnapshot", Readers: "maybeTriggerSnapshot", Try: ":snapshot 1",
 			Does: "is the index of the last snapshot",
 		},
 		{
-			Name: "appliedIndex", Writers: "serveChannels, publishEntries, publishSnapshot", Readers: "entriesToApply, publishSnapshot, maybeTriggerSnapshot", Try: ":put x 1",
+			Name: "appliedIndex", Of: "raftNode", Writers: "serveChannels, publishEntries, publishSnapshot", Readers: "entriesToApply, publishSnapshot, maybeTriggerSnapshot", Try: ":put x 1",
 			Does: "is the index of the last entry that was published",
 		},
 		{
-			Name: "node", Writers: "serveChannels, Process, publishEntries", Readers: "serveChannels", Try: ":walk ready",
+			Name: "node", Of: "raftNode", Writers: "serveChannels, Process, publishEntries", Readers: "serveChannels", Try: ":walk ready",
 			Does: "is the `raft.Node` of etcd's library. It returns the next Ready only after `Advance`. raftviz uses `raft.RawNode`.",
 		},
 		{
-			Name: "raftStorage", Writers: "replayWAL, serveChannels, maybeTriggerSnapshot", Readers: "node, serveChannels", Try: ":put x 1",
+			Name: "raftStorage", Of: "raftNode", Writers: "replayWAL, serveChannels, maybeTriggerSnapshot", Readers: "node, serveChannels", Try: ":put x 1",
 			Does: "is raft's log in memory. Each start fills it from the snapshot and the WAL.",
 		},
 		{
-			Name: "wal", Writers: "serveChannels, saveSnap", Readers: "replayWAL", Try: ":show disk 1",
+			Name: "wal", Of: "raftNode", Writers: "serveChannels, saveSnap", Readers: "replayWAL", Try: ":show disk 1",
 			Does: "is the write-ahead log on disk",
 		},
 		{
-			Name: "snapshotter", Writers: "saveSnap", Readers: "raftNode.loadSnapshot, kvstore.loadSnapshot", Try: ":snapshot 1",
+			Name: "snapshotter", Of: "raftNode", Writers: "saveSnap", Readers: "raftNode.loadSnapshot, kvstore.loadSnapshot", Try: ":snapshot 1",
 			Does: "reads and writes snapshot files",
 		},
 		{
-			Name: "snapCount", Writers: "newRaftNode", Readers: "maybeTriggerSnapshot", Try: ":walk snapshot",
+			Name: "snapCount", Of: "raftNode", Writers: "newRaftNode", Readers: "maybeTriggerSnapshot", Try: ":walk snapshot",
 			Does: "is the number of applied entries after which a snapshot follows",
 		},
 		{
-			Name: "transport", Writers: "startRaft, serveChannels, publishEntries", Readers: "serveRaft, serveChannels", Try: ":put x 1",
+			Name: "transport", Of: "raftNode", Writers: "startRaft, serveChannels, publishEntries", Readers: "serveRaft, serveChannels", Try: ":put x 1",
 			Does: "sends and receives raft's messages",
 		},
 		{
-			Name: "logger", Versions: "≥ 3.5", Writers: "newRaftNode", Readers: "startRaft, loadSnapshot",
+			Name: "logger", Of: "raftNode", Versions: "≥ 3.5", Writers: "newRaftNode", Readers: "startRaft, loadSnapshot",
 			Does: "writes the log of the WAL and of the transport",
 		},
 		{
@@ -150,7 +150,7 @@ var Sections = []NameSection{
 			Does: "is what `commitC` carries: all puts of one Ready, with `applyDoneC`. Up to 3.4 it carries one put, as a `*string`.",
 		},
 		{
-			Name: "data", Versions: "≥ 3.5", Writers: "publishEntries", Readers: "readCommits", Try: ":put x 1",
+			Name: "data", Of: "commit", Versions: "≥ 3.5", Writers: "publishEntries", Readers: "readCommits", Try: ":put x 1",
 			Does: "has the puts in a `commit`, still encoded",
 		},
 		{

@@ -5,6 +5,7 @@
 package raftexample
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -22,6 +23,8 @@ type NameSection struct {
 type Identifier struct {
 	// Name is as in the source. The name of a method begins with its receiver: "kvstore.Lookup".
 	Name string
+	// Of is the type or the package of a Name without a receiver, "" for none.
+	Of string
 	// Versions are the releases of etcd that have the name, "" for all.
 	Versions string
 	// Writers and Readers list functions. Both are "" for a function or a constant.
@@ -63,19 +66,21 @@ var aliases = map[string]string{
 	"StartNode": "raftNode.startRaft", "RestartNode": "raftNode.startRaft", "ErrorC": "raftNode.writeError",
 }
 
+// receivers replaces other names of a receiver.
+var receivers = strings.NewReplacer("rc.node.", "node.", "RawNode.", "node.", "rc.", "raftNode.", "MemoryStorage.", "raftStorage.", "raft.Config.", "Config.")
+
 // Find returns the identifier with a name, nil for none. It prefers the exact name, but the receiver can be missing, and the
-// case of the letters can differ.
+// case of the letters can differ. A name with another receiver is another name.
 func Find(name string) *Identifier {
-	if full, ok := aliases[name]; ok {
-		name = full
-	}
-	for _, matches := range []func(string) bool{
-		func(full string) bool { return full == name },
-		func(full string) bool { return Short(full) == Short(name) },
-		func(full string) bool { return strings.EqualFold(Short(full), Short(name)) },
+	name = cmp.Or(aliases[name], receivers.Replace(name))
+	for _, matches := range []func(*Identifier) bool{
+		func(id *Identifier) bool { return id.Name == name },
+		func(id *Identifier) bool { return Short(id.Name) == name },
+		func(id *Identifier) bool { return strings.EqualFold(Short(id.Name), name) },
+		func(id *Identifier) bool { return strings.EqualFold(strings.TrimPrefix(id.Of+"."+id.Name, "."), name) },
 	} {
 		for id := range All {
-			if matches(id.Name) {
+			if matches(id) {
 				return id
 			}
 		}
