@@ -193,6 +193,7 @@ func (h *home) key(m *Model, k tea.KeyMsg) {
 			return
 		}
 		h.Menu.key(m, k)
+		m.Refuse(h.refused)
 	}
 }
 

@@ -141,6 +141,7 @@ func (me *Menu) key(m *Model, k tea.KeyMsg) {
 	case keyaction.MenuPreviousNode:
 		me.moveSideways(m, items[me.At], -1)
 	default:
+		me.refused = m.askForLatin(k)
 		me.otherKey(m, k)
 	}
 }

@@ -195,3 +195,30 @@ func TestALessonKeepsOnlyTheKeysThatItNeeds(t *testing.T) {
 	}
 	s.Shows("you chose answer 1")
 }
+
+func TestALetterOfAnotherScriptAsksForALatinLayout(t *testing.T) {
+	t.Parallel()
+	for place, keys := range map[string][]string{"main": nil, "menu": {"m"}, "help": {"?"}, "topics": {"?", "space"}, "home": {"H"}, "answer": {":help Ready", "enter"}} {
+		for _, letter := range []string{"з", "π", "ק", "ั", "你"} {
+			s := open(t, 80, 24, "cluster seed=1")
+			s.Press(keys...)
+			if s.Press(letter); !strings.Contains(s.M.View(), "Latin layout") {
+				t.Errorf("%s in %s:\n%s", letter, place, s.M.View())
+			}
+		}
+	}
+}
+
+func TestALetterOfAnotherScriptCanBeBoundAndTyped(t *testing.T) {
+	t.Parallel()
+	s := remapped(t, map[string][]string{"tick-all": {"е"}, "menu-close": {"й"}})
+	s.Press("е")
+	s.Status("tick all", "")
+	if s.Press("m", "й"); s.M.overlay != nil {
+		t.Error("the key does not close the menu")
+	}
+	s.Press("?", "/", "з")
+	s.Lacks("Latin layout")
+	s.Press("esc", "esc", "esc", "é")
+	s.Status("", "é does nothing here; ? shows the keys")
+}
