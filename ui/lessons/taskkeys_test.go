@@ -138,7 +138,7 @@ func TestTheBottomLineFollowsTheSolutionUnlessThatIsWithheld(t *testing.T) {
 		{"campaign 2", false, ") S e tab"},
 		{"transfer 2", false, ") S m"},
 		{"until leader == 2", false, ") S :"},
-		{"transfer 2", true, ") S e p f tab :"},
+		{"transfer 2", true, ") S e p m f tab"},
 	} {
 		l, err := walkthrough.Parse("a.md", strings.Replace(withTask, "campaign 2", tt.solution, 1))
 		if err != nil {
@@ -153,6 +153,23 @@ func TestTheBottomLineFollowsTheSolutionUnlessThatIsWithheld(t *testing.T) {
 		if got := strings.Join(say.Each(s.M.Frame().Keys, func(h frame.Hint) string { return h.Key }), " "); got != tt.want {
 			t.Errorf("with %+v, the keys are %s", tt, got)
 		}
+	}
+}
+
+func TestANarrowBottomLineOffersTheMembersInAWithheldTask(t *testing.T) {
+	t.Parallel()
+	for limits, want := range map[string]string{"faults=0 only=add,remove,promote,put": "m members", "faults=1": "m members  f faults"} {
+		l, err := walkthrough.Parse("a.md", "+++\ntitle = \"Members\"\nlang = \"en\"\nminutes = 5\n+++\n\n## Replace n3\n\n"+
+			"```raft view=ring\ncluster\nsettle\ncampaign 1\nsettle\ncrash 3\n```\n\n"+
+			"```task\nRemove n3.\nstudent "+limits+"\nexpect node(1).voters == [1, 2]\nsolution:\nremove 3\nsettle\n```\n")
+		if err != nil {
+			t.Fatal(err)
+		}
+		l.Withholds = true
+		progress, _ := walkthrough.OpenProgress("")
+		o := Show(Walk{Lesson: l, Progress: progress, AtTask: true})
+		o.Role = student{screen.LocalUser()}
+		screentest.Open(t, 80, 24, o.Probe).Shows(want)
 	}
 }
 

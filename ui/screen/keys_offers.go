@@ -25,6 +25,11 @@ func canSnapshot(m *Model) bool { return !m.snapshotObstacle(m.selected).Exists(
 func canTickAll(m *Model) bool  { return m.view().ClientNode() != 0 }
 func canUndo(m *Model) bool     { return m.state.CanUndo }
 
+func isMemberDown(m *Model) bool {
+	down, _ := m.nodeToRestart()
+	return down != 0
+}
+
 func canChangeMembers(m *Model) bool {
 	return !offer.Change(m.view()).Exists() || !offer.LeaveJoint(m.view()).Exists()
 }
@@ -125,8 +130,7 @@ func (m *Model) howToGoOn(r offer.Remedy) string {
 // needsRestart reports whether too many voters are down for a majority.
 func (m *Model) needsRestart() bool {
 	v := m.view()
-	down, _ := m.nodeToRestart()
-	return down != 0 && !hasMajority(v, func(_, to view.NodeID) bool { return v.Node(to) != nil && !v.Node(to).Down() })
+	return isMemberDown(m) && !hasMajority(v, func(_, to view.NodeID) bool { return v.Node(to) != nil && !v.Node(to).Down() })
 }
 
 // needsHealing reports whether the network separates each node from a majority.

@@ -83,7 +83,7 @@ func keyTable() []binding {
 			{id: keyaction.Crash, key: "c", does: "crash", more: "kill the node's process", line: "crash N", synonyms: "stop",
 				why: []Reason{whyNoChange, whyNotRunning}, hint: always, taps: taps{ofNode: 1}},
 			{id: keyaction.Restart, key: "R", does: "restart", more: "restart the node from its disk", line: "restart N",
-				why: []Reason{whyNoChange, whyNoRestart}, hint: whenPossible, taps: taps{ofNode: 2}},
+				why: []Reason{whyNoChange, whyNoRestart}, hint: hint{rank: urgent, when: isMemberDown}, taps: taps{ofNode: 2}},
 			{id: keyaction.ChangeLoop, key: "M", does: "change the loop", more: "move the calls of the Ready loop, or switch them off", line: "loop all …",
 				do: func(m *Model) { m.ShowTicks(false); m.ShowLoop() }, why: []Reason{whyNoChange, whyNoOwnLoop}, offeredIf: canChangeLoop, taps: taps{ofCluster: 6}},
 		}),

@@ -265,3 +265,25 @@ func TestTheNarratorSaysWhichNodeToSelect(t *testing.T) {
 	s.Press("alt+3", ")", ")")
 	s.Status("next", "Select n1 with tab. Then press R to restart it")
 }
+
+func TestTheBottomLineOffersNoRestartOfARemovedNode(t *testing.T) {
+	t.Parallel()
+	for _, removal := range [][]string{{"remove 3", "run 3"}, {"crash 3", "remove 3", "settle"}} {
+		s := open(t, 160, 40, "cluster nodes=4 seed=1", "settle", "campaign 1", "settle")
+		s.Do(removal...)
+		s.Press("alt+3")
+		s.Lacks("R restart n3")
+		s.Do("crash 4")
+		s.Press("alt+3")
+		s.Shows("R restart n4")
+		if s.Press("R"); !s.M.view().Node(4).Up {
+			t.Errorf("%v: n4 is down", removal)
+		}
+	}
+}
+
+func TestTheBottomLineOffersTheRestartOfANodeThatIsNoMemberYet(t *testing.T) {
+	t.Parallel()
+	s := open(t, 160, 40, "cluster seed=1", "settle", "campaign 1", "settle", "add 4", "crash 4")
+	s.Shows("R restart n4")
+}

@@ -149,16 +149,16 @@ func (v *viewer) pane() frame.Pane {
 // node returns the selected node at the shown step, nil if the cluster has no such node.
 func (v *viewer) node() *view.Node { return v.view().Node(v.selected) }
 
-// targetOfRestart is nodeToRestart for the key itself. No advice names a removed node, but a user can select one.
+// targetOfRestart is nodeToRestart for the key itself. No advice names a removed node, but a user can select one if no member is down.
 func (v *viewer) targetOfRestart() (id view.NodeID, isClear bool) {
-	removed := v.view().Where(func(n *view.Node) bool { return n.Removed && n.Down() && !n.Starting() && !n.Remote })
-	if slices.Contains(removed, v.selected) {
+	down := v.view().Where(func(n *view.Node) bool { return n.Down() && !n.Starting() && !n.Remote })
+	if id, isClear = v.nodeToRestart(); id != 0 || len(down) == 0 {
+		return id, isClear
+	}
+	if slices.Contains(down, v.selected) {
 		return v.selected, true
 	}
-	if id, isClear = v.nodeToRestart(); id == 0 && len(removed) > 0 {
-		return removed[0], false
-	}
-	return id, isClear
+	return down[0], false
 }
 
 // nodeToRestart is subject.ToRestart for the shown step.

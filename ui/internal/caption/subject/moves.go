@@ -73,10 +73,11 @@ func (s Situation) AtPause() view.NodeID {
 // ToRestart returns the node that a restart is meant for: the framed node if it is down, or else the first one that is
 // down. It is 0 if none is. isClear is false if the user must choose between several.
 func ToRestart(v *view.View, framed view.NodeID) (id view.NodeID, isClear bool) {
-	down := 0
+	down, peer := 0, v.Node(v.ClientNode())
 	for _, n := range v.Nodes {
 		switch {
 		case n.Up || n.Remote || n.Removed || n.Starting():
+		case peer != nil && peer.Config.Has(peer.ID) && !peer.Config.Has(n.ID) && n.Log.Last() > 0: // it was removed while it was down
 		case n.ID == framed:
 			return n.ID, true
 		default:

@@ -42,7 +42,7 @@ func TestTicksOfSeveralNodesDoNotMoveTheFrame(t *testing.T) {
 func situationOf(nodes ...view.Node) Situation {
 	var step view.Step
 	for i, n := range nodes {
-		n.ID = view.NodeID(i + 1)
+		n.ID, n.Config = view.NodeID(i+1), &view.Config{}
 		step.Nodes = append(step.Nodes, &n)
 	}
 	h := history.New()
