@@ -99,9 +99,11 @@ func TestListingPredictsWhatACrashLeaves(t *testing.T) {
 			want = l.PowerLost
 		}
 		holds := f.Holds()
-		checkRemains(rt, (&view.Node{Disk: &holds}).Remains(power), want)
+		remains := (&view.Node{Disk: &holds}).Remains(power)
+		checkRemains(rt, remains, want)
 		crash(rt, f, power)
 		after := listing(rt, down(d))
+		checkUnused(rt, remains, after)
 		r, err := d.Inspect(1)
 		checkLeft(rt, want, after, r, err)
 	})
@@ -139,6 +141,19 @@ func checkRemains(t rapid.TB, got *view.Remains, want Left) {
 	}
 	if last := want.Last; !got.Has(last.Term, last.Index) || got.Last != max(last.Index, got.Snapshot) {
 		t.Fatalf("Holds says that the log %+v remains, but it ends with %v", got, last)
+	}
+}
+
+// checkUnused checks the unused snapshots that were predicted for a crash against the files after it.
+func checkUnused(t rapid.TB, got *view.Remains, after *Listing) {
+	var want []uint64
+	for _, file := range after.Snapshots {
+		if file.Index > after.Killed.Hard.Commit {
+			want = append(want, file.Index)
+		}
+	}
+	if !slices.Equal(slices.Sorted(slices.Values(got.Unused)), want) {
+		t.Fatalf("Holds says that the snapshots %v remain unused, but the files have %v", got.Unused, want)
 	}
 }
 

@@ -79,8 +79,8 @@ func (o *outline) readAfter(snapshot Position) {
 	}
 }
 
-// remains returns what a restart reads if the files have a HardState and a snapshot.
-func (o *outline) remains(hs raftpb.HardState, snapshot Position) *view.Remains {
+// remains returns what a restart reads if the files have a HardState and a snapshot. files has all snapshot files.
+func (o *outline) remains(hs raftpb.HardState, snapshot Position, files []Position) *view.Remains {
 	if snapshot != o.snapshot {
 		o.readAfter(snapshot)
 	}
@@ -91,6 +91,11 @@ func (o *outline) remains(hs raftpb.HardState, snapshot Position) *view.Remains 
 	if len(o.terms) > 0 && !stale(o.terms[0].Term, snapshot.Term) {
 		r.Last, r.Terms = o.last, slices.Clip(o.terms)
 	}
+	for _, file := range files {
+		if file.Index > hs.Commit {
+			r.Unused = append(r.Unused, file.Index)
+		}
+	}
 	return r
 }
 
@@ -98,7 +103,7 @@ func (o *outline) remains(hs raftpb.HardState, snapshot Position) *view.Remains 
 // last HardState outside of the buffer.
 func (f *Files) updateRemains(hs raftpb.HardState) {
 	loaded, missing := f.snapshots.newestValid(hs.Commit)
-	killed := f.outline.remains(hs, loaded)
+	killed := f.outline.remains(hs, loaded, f.snapshots.files)
 	if missing.Index > loaded.Index && (killed.Last < hs.Commit || !killed.Has(missing.Term, missing.Index)) {
 		killed.Damaged = true // the log cannot replace the snapshot
 	}

@@ -152,5 +152,5 @@ func (f *Files) readAll(w writeAheadLog, p plan) (Recovered, error) {
 	if len(entries) > 0 && stale(entries[0].Term, p.Snapshot.Term) {
 		entries = nil
 	}
-	return Recovered{Snapshot: p.snapshot, Hard: hard, Entries: entries, UnsyncedBytes: f.tail.bytes, Repaired: p.Repaired(), fsynced: f.tail.remains}, nil
+	return Recovered{Snapshot: p.snapshot, Hard: hard, Entries: entries, UnsyncedBytes: f.tail.bytes, Repaired: p.Repaired(), fsynced: f.tail.remains, snapshotFiles: p.snapshotFiles}, nil
 }

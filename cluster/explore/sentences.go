@@ -108,7 +108,7 @@ func tellCrash(h happening) string {
 			text += fmt.Sprintf(" between %v and %v", rd.Plan[next-1], stage)
 		}
 	}
-	if loss := view.Loss(h.before.View.Node(h.Node), h.step.View.Node(h.Node)); loss != nil {
+	if loss := view.Loss(h.before.View.Node(h.Node), h.step.View.Node(h.Node).Remains(false)); loss != nil {
 		text += fmt.Sprintf(", and loses %v", loss)
 	}
 	return text

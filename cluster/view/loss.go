@@ -1,6 +1,7 @@
 package view
 
 import (
+	"slices"
 	"sort"
 
 	"raftviz/cluster/say"
@@ -18,6 +19,8 @@ type Remains struct {
 	Last uint64
 	// Terms has the terms of the entries after the snapshot, oldest first.
 	Terms []TermStart
+	// Unused has the indexes of the snapshot files that a restart does not load, because they are above Commit.
+	Unused []uint64
 	// Damaged is set if a restart cannot read the log, because entries or a snapshot file are missing.
 	Damaged bool
 }
@@ -29,6 +32,9 @@ type TermStart struct{ Term, Index uint64 }
 func (r *Remains) Has(term, index uint64) bool {
 	return index <= r.Snapshot || term != 0 && r.TermAt(index) == term
 }
+
+// Ignores reports whether the file of the snapshot at an index remains, but a restart does not load it.
+func (r *Remains) Ignores(snapshot uint64) bool { return slices.Contains(r.Unused, snapshot) }
 
 // Unusable reports whether a node cannot start from the files. raft refuses a commit index beyond the end of the log.
 func (r *Remains) Unusable() bool { return r.Damaged || r.Commit > r.Last }
@@ -45,32 +51,19 @@ func (n *Node) Remains(power bool) *Remains {
 	}
 }
 
-// WouldLose names the data that the node would lose by a crash of its process now, or by a power loss. It returns nil
-// for nothing. The Crashed event then has the same text, unless the Remains are Damaged.
-func (n *Node) WouldLose(power bool) say.Sayer {
-	r := n.Remains(power)
-	return lossOf(n, &Node{Term: r.Term, Vote: r.Vote, Commit: r.Commit}, r.Has)
-}
-
-// Loss names the data that a node has lost in a crash: its vote or its term, a snapshot, and entries. If it has lost none
-// of these, Loss names its commit index. It returns nil for nothing. before is the node before the crash. after has the
-// Term, Vote, Commit and Log that are in its files.
-func Loss(before, after *Node) say.Sayer {
-	return lossOf(before, after, func(term, index uint64) bool { return index < after.Log.First() || after.Log.Term(index) == term })
-}
-
 var nothingLost = say.New("nothing is lost")
 
 // SayLoss is Loss as a clause, for the Subject of a Crashed event.
-func SayLoss(before, after *Node) *say.Text {
+func SayLoss(before *Node, after *Remains) *say.Text {
 	if loss := Loss(before, after); loss != nil {
 		return say.New("it lost %s", loss)
 	}
 	return nothingLost
 }
 
-// lossOf is Loss without after.Log. remains reports whether the files have an entry.
-func lossOf(before, after *Node, remains func(term, index uint64) bool) say.Sayer {
+// Loss names the data that a crash takes from a node: its vote or its term, a snapshot, and entries. If it takes none of these,
+// Loss names its commit index. It returns nil for nothing. With before.Remains, it predicts the text of the Crashed event.
+func Loss(before *Node, after *Remains) say.Sayer {
 	var parts []*say.Text
 	switch {
 	case before.Vote != 0 && (before.Term != after.Term || before.Vote != after.Vote):
@@ -79,13 +72,17 @@ func lossOf(before, after *Node, remains func(term, index uint64) bool) say.Saye
 		parts = append(parts, say.New("term %d", before.Term))
 	}
 	log := before.Log
-	if start := log.First() - 1; !remains(log.Term(start), start) {
+	if start := log.First() - 1; !after.Has(log.Term(start), start) {
 		if before.Disk != nil {
 			start = max(start, before.Disk.Snapshot) // a node keeps some entries before its own snapshot
 		}
-		parts = append(parts, say.New("snapshot %d/%d", log.Term(start), start))
+		snapshot := say.New("snapshot %d/%d", log.Term(start), start)
+		if after.Ignores(start) {
+			snapshot = say.New("the commit index %d (%s stays on disk, but raft will not use it without that index)", before.Commit, snapshot)
+		}
+		parts = append(parts, snapshot)
 	}
-	if entries := lostEntries(log, remains); entries != nil {
+	if entries := lostEntries(log, after); entries != nil {
 		parts = append(parts, entries)
 	}
 	switch {
@@ -98,11 +95,11 @@ func lossOf(before, after *Node, remains func(term, index uint64) bool) say.Saye
 }
 
 // lostEntries names the entries at the end of a log that do not remain, nil for none.
-func lostEntries(log *Log, remains func(term, index uint64) bool) *say.Text {
+func lostEntries(log *Log, after *Remains) *say.Text {
 	// If the files have an entry, they also have those before it (log matching).
 	first := log.First() + uint64(sort.Search(int(log.Last()+1-log.First()), func(i int) bool {
 		index := log.First() + uint64(i)
-		return !remains(log.Term(index), index)
+		return !after.Has(log.Term(index), index)
 	}))
 	switch last := log.Last(); {
 	case first > last:

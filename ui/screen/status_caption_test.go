@@ -181,7 +181,7 @@ func TestAfterACrashTheCaptionSaysWhatIsSafeThenWhatIsLostAndOffersTheRestart(t 
 		s := openNarrated(t, electedScript)
 		s.Resize(80, 24)
 		s.Do("crash " + node)
-		s.Status("crash "+node, "The log of n"+node+" is safe: it has only forgotten that index 4 is committed. Press R to restart")
+		s.Status("crash "+node, "The log of n"+node+" is safe, but it has forgotten that index 4 is committed. Press R to restart")
 		s.Shows("Press R")
 	}
 }

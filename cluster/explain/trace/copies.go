@@ -141,11 +141,11 @@ func (t *tracer) tellLoss(step int, e *view.Event, n *view.Node, entry *Entry) {
 		t.tell(step, "%v lost %v to a snapshot that does not have it", n.ID, entry)
 	case n.Up:
 		t.tell(step, "%v removed %v from its log, which ends with index %d now", n.ID, entry, n.Log.Last())
+	case onNode.Synced, n.Remains(false).Ignores(entry.Index):
+		t.tell(step, "%v is down, and a restart would not read %v from its files", n.ID, entry)
 	case onNode.Saved == 0:
 		t.tell(step, "%v went down before it saved %v, and has lost it", n.ID, entry)
-	case !onNode.Synced:
-		t.tell(step, "%v went down before %v was fsynced, and has lost it", n.ID, entry)
 	default:
-		t.tell(step, "%v is down, and a restart would not read %v from its files", n.ID, entry)
+		t.tell(step, "%v went down before %v was fsynced, and has lost it", n.ID, entry)
 	}
 }

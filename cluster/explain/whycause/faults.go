@@ -324,7 +324,7 @@ func (f Finder) unreported(l *view.Node, id view.NodeID) Cause {
 	return Cause{Text: text, Fault: Fault{Kind: Snapshot, Node: id}, Repair: []string{report}}
 }
 
-// crashSince returns the crash in which a node has lost the snapshot that it got in a step.
+// crashSince returns the crash after which a node's log lacks the snapshot that it got in a step. The file can remain.
 func (f Finder) crashSince(got int, id view.NodeID) Cause {
 	step, e := f.h.Since(got).Last(f.at, func(step int, e *view.Event) bool {
 		if e.Kind != view.Crashed || e.Node != id {
@@ -336,5 +336,5 @@ func (f Finder) crashSince(got int, id view.NodeID) Cause {
 	if e == nil {
 		return Cause{}
 	}
-	return because(say.New("%v lost the snapshot in its crash in step %d", id, step))
+	return because(say.New("%v crashed in step %d, which left its log without the snapshot", id, step))
 }

@@ -2,6 +2,7 @@ package truth
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"raftviz/cluster/disk"
@@ -68,7 +69,7 @@ func (t *crashTrial) loss() string {
 	}
 	if !t.keepsEntry(log.CompactedTerm, log.Compacted) {
 		index := max(log.Compacted, before.Disk.Snapshot)
-		parts = append(parts, fmt.Sprintf("snapshot %d/%d", log.Term(index), index))
+		parts = append(parts, t.lossOfSnapshot(log.Term(index), index))
 	}
 	var missing []uint64
 	for i := log.First(); i <= log.Last(); i++ {
@@ -86,6 +87,55 @@ func (t *crashTrial) loss() string {
 		return fmt.Sprintf("the commit index %d, which raft learns again", before.Commit)
 	}
 	return say.English(say.Join(parts, " and "))
+}
+
+// lossOfSnapshot returns the words for a snapshot that the node's log lacks after the crash.
+func (t *crashTrial) lossOfSnapshot(term, index uint64) string {
+	name := fmt.Sprintf("snapshot %d/%d", term, index)
+	if hasSnapshotFile(t.files, term, index) && savedCommit(t.files) < index {
+		return fmt.Sprintf(lostCommitOfSnapshot, t.before.Commit, name)
+	}
+	return name
+}
+
+const lostCommitOfSnapshot = "the commit index %d (%s stays on disk, but raft will not use it without that index)"
+
+// realFiles reads the files that a node had in the step of the moment. It asks no view.
+func (m *moment) realFiles(id view.NodeID) *disk.Listing {
+	taken, err := m.lab.TakeDiskAt(id, m.at)
+	if err != nil {
+		panic(err)
+	}
+	files, err := taken.List()
+	if err != nil {
+		panic(err)
+	}
+	return files
+}
+
+func hasSnapshotFile(files *disk.Listing, term, index uint64) bool {
+	return slices.ContainsFunc(files.Snapshots, func(f disk.SnapshotFile) bool { return f.Term == term && f.Index == index })
+}
+
+// savedCommit returns the commit index in the WAL's last HardState.
+func savedCommit(files *disk.Listing) (commit uint64) {
+	for _, r := range files.Records {
+		if r.Kind == disk.KindHardState {
+			commit = r.Hard.Commit
+		}
+	}
+	return commit
+}
+
+// isInFiles reports whether the WAL's last entry with an index has a term, or a snapshot file ends with that entry.
+func isInFiles(files *disk.Listing, term, index uint64) bool {
+	var saved uint64
+	for _, r := range files.Records {
+		if r.Kind == disk.KindEntry && r.Index == index {
+			saved = r.Term
+		}
+	}
+	return saved == term && term != 0 || hasSnapshotFile(files, term, index)
 }
 
 // loses reports whether the crash has lost exactly what a text names, and whether the Crashed event says the same. The
@@ -127,6 +177,7 @@ func init() {
 			"its vote for %v at term %d": named,
 			"term %d":                    named,
 			"snapshot %d/%d":             named,
+			lostCommitOfSnapshot:         named,
 			"entry %s":                   named,
 			"entries %d/%d to %d/%d":     named,
 			"the commit index %d, which raft learns again": general("raft paper, figure 2: commitIndex is volatile state", named.holds),

@@ -1,6 +1,7 @@
 package truth
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -298,14 +299,21 @@ func narratorCrashChecks() checks {
 			return !s.node(0).Up && !noneUp(s) && every(s.v.Nodes, func(n *view.Node) bool { return !n.Up || n.Lead == s.nodeID(0) })
 		}),
 		"The log of %v is safe on its disk.": fact(keepsItsLog),
-		"The log of %v is safe: it has only forgotten that index %d is committed.": fact(func(s *statement) bool {
-			return keepsItsLog(s) && s.forgotCommit(s.node(0), s.number(1), s.number(1))
-		}),
-		"The log of %v is safe: it has only forgotten that the indexes %d to %d are committed.": fact(func(s *statement) bool {
-			return keepsItsLog(s) && s.forgotCommit(s.node(0), s.number(1), s.number(2))
+		"The log of %v is safe, but it has forgotten that index %d is committed.": fact(func(s *statement) bool {
+			return keepsItsLog(s) && s.forgotCommit(s.node(0), s.number(1))
 		}),
 		"The disk of %v has its log up to index %d, and the entries after that are lost.": fact(func(s *statement) bool {
-			return !s.node(0).Up && s.node(0).Saved() == s.number(1) && s.whileUp(s.nodeID(0)).Log.Last() > s.number(1)
+			was := s.whileUp(s.nodeID(0)).Log
+			isGone := !isInFiles(s.realFiles(s.nodeID(0)), was.Term(was.Last()), was.Last())
+			return !s.node(0).Up && s.node(0).Saved() == s.number(1) && was.Last() > s.number(1) && isGone
+		}),
+		"The log of %v is safe, but it returns to the old members until it learns again that index %d is committed.": prediction(func(s *statement) bool {
+			isForgotten := savedCommit(s.realFiles(s.nodeID(0))) < s.number(1) && s.whileUp(s.nodeID(0)).Commit >= s.number(1)
+			return keepsItsLog(s) && isForgotten && s.replaysToOtherMembers(s.nodeID(0))
+		}),
+		"Snapshot %d/%d is still on the disk of %v, but raft will not use it: the saved commit index is lower.": fact(func(s *statement) bool {
+			files := s.realFiles(s.nodeID(2))
+			return !s.node(2).Up && hasSnapshotFile(files, s.number(0), s.number(1)) && savedCommit(files) < s.number(1)
 		}),
 	}
 }
@@ -351,14 +359,33 @@ func (s *statement) whileUp(id view.NodeID) *view.Node {
 func keepsItsLog(s *statement) bool {
 	was := s.whileUp(s.nodeID(0))
 	last := was.Log.Last()
-	return !s.node(0).Up && (last == 0 || savedEntry(s.node(0), &raftpb.Entry{Term: was.Log.Term(last), Index: last}))
+	isKept := savedEntry(s.node(0), &raftpb.Entry{Term: was.Log.Term(last), Index: last}) && isInFiles(s.realFiles(was.ID), was.Log.Term(last), last)
+	return !s.node(0).Up && (last == 0 || isKept)
 }
 
-// forgotCommit checks that a node is down and still has some committed entries, but knew only before that they are committed.
-func (s *statement) forgotCommit(n *view.Node, first, last uint64) bool {
+// replaysToOtherMembers restarts a node on a branch, and delivers no message. It reports whether the node then has other
+// members than before it went down. The statement is void if the node does not finish its replay.
+func (s *statement) replaysToOtherMembers(id view.NodeID) bool {
+	const maxReadies = 100
+	n := remember(s.moment, fmt.Sprint("replayed ", id), func() *view.Node {
+		b := s.replay()
+		b.do("restart %d", id)
+		for i := 0; i < maxReadies && b.view().Node(id).Applied < b.view().Node(id).Commit; i++ {
+			b.do("ready %d", id)
+		}
+		return b.view().Node(id)
+	})
+	s.void = !n.Up || n.Applied < n.Commit
+	return !s.void && fmt.Sprint(*n.Config) != fmt.Sprint(*s.whileUp(id).Config)
+}
+
+// forgotCommit checks that a node is down and still has a committed entry, but knew only before that it is committed.
+// If that changes its members, the caption must say so instead.
+func (s *statement) forgotCommit(n *view.Node, last uint64) bool {
 	was := s.whileUp(n.ID)
 	e := &raftpb.Entry{Term: was.Log.Term(last), Index: last}
-	return !n.Up && n.Commit == first-1 && was.Commit == last && savedEntry(n, e) && s.isCommittedEntry(e)
+	isForgotten := savedCommit(s.realFiles(n.ID)) < last && was.Commit == last
+	return !n.Up && isForgotten && savedEntry(n, e) && s.isCommittedEntry(e) && !s.replaysToOtherMembers(n.ID)
 }
 
 // crashedBeforeAnswer checks that a node is down with an entry on its disk, and has not acknowledged it since it got it.

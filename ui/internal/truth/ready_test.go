@@ -440,6 +440,12 @@ func (s *statement) sentBeforeSave() bool {
 	return r.stepOf(r.sendingStage()) != nil && r.MustSync && unsaved
 }
 
+// keepsSnapshotFile reports whether a part is the Snapshot of the last Ready, and the subject has its file.
+func (s *statement) keepsSnapshotFile(part string) bool {
+	snapshot := s.lastReady().Snapshot
+	return part == "Snapshot" && hasSnapshotFile(s.realFiles(s.id), snapshot.Term, snapshot.Index)
+}
+
 // stageOfPart has the stage that takes each part of a Ready to its first destination.
 var stageOfPart = map[string]view.Stage{
 	"HardState": view.SaveWAL, "Entries": view.SaveWAL, "Snapshot": view.SaveSnapshot, "Messages": view.Send, "CommittedEntries": view.Publish,
@@ -463,7 +469,10 @@ func readyOutcomeChecks() checks {
 		})),
 		"still on disk": fact(forParts(func(s *statement, part string) bool { return !s.subject().Up && s.survives(part, false) })),
 		"this write is lost": fact(forParts(func(s *statement, part string) bool {
-			return !s.subject().Up && (part == "CommittedEntries" || !s.survives(part, false))
+			return !s.subject().Up && (part == "CommittedEntries" || !s.survives(part, false) && !s.keepsSnapshotFile(part))
+		})),
+		"on disk, but unused": fact(forParts(func(s *statement, part string) bool {
+			return !s.subject().Up && s.keepsSnapshotFile(part) && !s.survives(part, false)
 		})),
 		"sent": fact(forParts(func(s *statement, part string) bool {
 			return part != "Messages" && part != "Responses" || s.lastReady().stepOf(stageOfPart[part]) != nil
@@ -490,9 +499,9 @@ func readyOutcomeChecks() checks {
 // readyRemainsChecks are those of the words about what a node that is down has kept of its Ready.
 func readyRemainsChecks() checks {
 	return checks{
-		"only commit is lost": fact(func(s *statement) bool {
+		"commit is lost": fact(func(s *statement) bool {
 			n, hard := s.subject(), s.lastReady().Hard
-			return !n.Up && n.Term == hard.Term && uint64(n.Vote) == hard.Vote && n.Commit < hard.Commit
+			return !n.Up && n.Term == hard.Term && uint64(n.Vote) == hard.Vote && savedCommit(s.realFiles(s.id)) < hard.Commit
 		}),
 		"still in the log": fact(func(s *statement) bool {
 			entries := s.lastReady().CommittedEntries

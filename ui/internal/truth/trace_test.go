@@ -301,10 +301,10 @@ func traceLogChecks() checks {
 			return n.Log.Compacted >= index && !s.tracedWasCommitted(s.position(1))
 		}),
 		"%v went down before it saved %v, and has lost it": loses(func(s *statement, n *view.Node, _ uint64) bool {
-			return s.endsInStep(n.ID) && s.lastSave(n.ID) == nil
+			return s.endsInStep(n.ID) && s.lastSave(n.ID) == nil && s.isGoneFrom(n.ID)
 		}),
 		"%v went down before %v was fsynced, and has lost it": loses(func(s *statement, n *view.Node, _ uint64) bool {
-			return s.endsInStep(n.ID) && !s.lastSave(n.ID).Synced
+			return s.endsInStep(n.ID) && !s.lastSave(n.ID).Synced && s.isGoneFrom(n.ID)
 		}),
 		"%v is down, and a restart would not read %v from its files":                    loses(func(_ *statement, n *view.Node, _ uint64) bool { return !n.Up }),
 		"%v restarted with commit index %d, so it no longer knows that %v is committed": restartsBefore(func(n *view.Node) uint64 { return n.Commit }),
@@ -368,4 +368,10 @@ func appendsTraced(s *statement) bool {
 	end := s.former(s.nodeID(0)).Log.Last()
 	reusesIndex := end >= last.Index && advancedEarly(s) // raft has dropped the end of that log
 	return last.Term == s.number(1) && last.Index == s.number(2) && (end == last.Index-1 || reusesIndex)
+}
+
+// isGoneFrom reports whether the files of a node lack the entry in argument 1. The files of a program are not read.
+func (s *statement) isGoneFrom(id view.NodeID) bool {
+	term, index := s.position(1)
+	return s.isOfProgram() || !isInFiles(s.realFiles(id), term, index)
 }

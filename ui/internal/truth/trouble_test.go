@@ -96,7 +96,7 @@ func troubleFaultChecks() checks {
 			})
 			return restored == nil && !slices.Contains(s.nodeIDs(2), id) && s.node(1).Broken.Has(rule.SkipSnapshotConfState)
 		}),
-		"%v lost the snapshot in its crash in step %d": fact(func(s *statement) bool {
+		"%v crashed in step %d, which left its log without the snapshot": fact(func(s *statement) bool {
 			then, id := s.rewound(s.int(1)), s.nodeID(0)
 			return then.endsInStep(id) && then.v.Node(id).Log.Compacted < then.former(id).Log.Compacted
 		}),

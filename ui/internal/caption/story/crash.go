@@ -69,10 +69,13 @@ func (t *teller) remains(was, n *view.Node) *say.Text {
 	if was == nil || n.Unknown.Has(view.FactDisk) || n.Unknown.Has(view.FactLog) {
 		return nil
 	}
+	if index := was.Log.Compacted; n.Remains(false).Ignores(index) {
+		return say.New("Snapshot %d/%d is still on the disk of %v, but raft will not use it: the saved commit index is lower.", was.Log.CompactedTerm, index, n.ID)
+	}
 	if savesSnapshot := was.Ready != nil && was.Ready.Snapshot != nil; !was.Up || savesSnapshot { // its log was not the one on its disk
 		return nil
 	}
-	last := was.Log.Last()
+	last, change := was.Log.Last(), was.Log.ConfChangeIn(n.Commit+1, was.Applied)
 	switch keepsLog := n.Log.Last() == last && n.Log.Term(last) == was.Log.Term(last); {
 	case !keepsLog && n.Log.Last() < last:
 		return say.New("The disk of %v has its log up to index %d, and the entries after that are lost.", n.ID, n.Log.Last())
@@ -80,10 +83,10 @@ func (t *teller) remains(was, n *view.Node) *say.Text {
 		return nil
 	case n.Commit >= was.Commit || was.Commit > t.Committed.Index:
 		return say.New("The log of %v is safe on its disk.", n.ID)
-	case n.Commit+1 == was.Commit:
-		return say.New("The log of %v is safe: it has only forgotten that index %d is committed.", n.ID, was.Commit)
+	case change != 0:
+		return say.New("The log of %v is safe, but it returns to the old members until it learns again that index %d is committed.", n.ID, change)
 	}
-	return say.New("The log of %v is safe: it has only forgotten that the indexes %d to %d are committed.", n.ID, n.Commit+1, was.Commit)
+	return say.New("The log of %v is safe, but it has forgotten that index %d is committed.", n.ID, was.Commit)
 }
 
 // unanswered returns the last entry that a follower has on its disk, and was about to acknowledge when it crashed. n is

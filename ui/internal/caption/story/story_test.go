@@ -147,15 +147,18 @@ func TestStoryTellsOfAForgottenCommitIndex(t *testing.T) {
 	t.Parallel()
 	const elected = "cluster nodes=3;settle;campaign 1;settle;"
 	for script, want := range map[string]string{
-		"crash 2":                "The log of n2 is safe: it has only forgotten that index 4 is committed.",
-		"crash 2 power":          "The log of n2 is safe: it has only forgotten that index 4 is committed.",
-		"crash 1":                "The log of n1 is safe: it has only forgotten that index 4 is committed.",
-		"crash 2;crash 3":        "The log of n3 is safe: it has only forgotten that index 4 is committed.",
-		"fill 3;settle;crash 2":  "The log of n2 is safe: it has only forgotten that the indexes 5 to 7 are committed.",
+		"crash 2":                "The log of n2 is safe, but it has forgotten that index 4 is committed.",
+		"crash 2 power":          "The log of n2 is safe, but it has forgotten that index 4 is committed.",
+		"crash 1":                "The log of n1 is safe, but it has forgotten that index 4 is committed.",
+		"crash 2;crash 3":        "The log of n3 is safe, but it has forgotten that index 4 is committed.",
+		"fill 3;settle;crash 2":  "The log of n2 is safe, but it has forgotten that index 7 is committed.",
 		"stop 2":                 "The log of n2 is safe on its disk.",
 		"crash 2;put x 1;settle": "",
 		"crash 2;restart 2":      "",
-		"isolate 2;put x 1;settle;heal;until node(2).commit == 5;crash 2": "up to index 4, and the entries after that are lost.",
+		"isolate 2;put x 1;settle;heal;until node(2).commit == 5;crash 2":                                      "up to index 4, and the entries after that are lost.",
+		"add 4;until len(node(2).voters) == 4;crash 2":                                                         "it returns to the old members until it learns again that index 5 is committed.",
+		"add 4;until node(2).commit == 5;crash 2":                                                              "it has forgotten that index 5 is committed.",
+		"crash 3;put x 1;settle;snapshot 1;compact 1 5;restart 3;until ready(3).snapshot != nil;stage 3;crash 3": "but raft will not use it: the saved commit index is lower.",
 		"put a 1;crash 1": "up to index 4, and the entries after that are lost.",
 	} {
 		got := lastTold(t, elected+script)

@@ -50,7 +50,9 @@ func (v *readyView) keepsTermAndVote() bool {
 func (v *readyView) durability(part view.ReadyPart) (words say.Word, safe bool) {
 	switch l := v.level(part); {
 	case v.node.Down() && l == inProcess && part == view.PartHardState && v.keepsTermAndVote():
-		return say.Word("only commit is lost"), false
+		return say.Word("commit is lost"), false
+	case v.node.Down() && part == view.PartSnapshot && v.node.Remains(false).Ignores(v.rd.Snapshot.Index):
+		return say.Word("on disk, but unused"), false
 	case v.node.Down() && l == inProcess:
 		return say.Word("this write is lost"), false
 	case v.node.Down():
@@ -100,7 +102,7 @@ func (v *readyView) explainsCall() bool {
 
 // crashLoss says in one sentence what a crash would lose now.
 func (v *readyView) crashLoss() string {
-	switch loss := v.node.WouldLose(false); {
+	switch loss := view.Loss(v.node, v.node.Remains(false)); {
 	case v.node.Remains(false).Unusable():
 		return v.T("After a crash now, the node could not start from its files.")
 	case loss != nil:
@@ -112,8 +114,8 @@ func (v *readyView) crashLoss() string {
 // crashNow returns what a crash would lose now. It names the loss of a power failure if that is another one.
 func (v *readyView) crashNow() string {
 	killed, powerLost := v.node.Remains(false), v.node.Remains(true)
-	text, loss := v.crashLoss(), v.node.WouldLose(false)
-	switch powerLoss := v.node.WouldLose(true); {
+	text, loss := v.crashLoss(), view.Loss(v.node, killed)
+	switch powerLoss := view.Loss(v.node, powerLost); {
 	case powerLost == killed || killed.Unusable():
 	case powerLost.Unusable():
 		text += v.T(" After a power loss, the node could not start from its files.")

@@ -110,7 +110,7 @@ func TestACrashAfterTheReadyLosesTheBufferedCommitIndex(t *testing.T) {
 	if v.rd.MustSync {
 		t.Fatal("the last Ready has MustSync true")
 	}
-	if words, _ := v.durability("HardState"); words != "only commit is lost" {
+	if words, _ := v.durability("HardState"); words != "commit is lost" {
 		t.Errorf("the view shows the HardState as %q, want lost", words)
 	}
 }
@@ -122,10 +122,11 @@ func TestACrashLosesAnEntryThatIsInNoReadyYet(t *testing.T) {
 	}
 }
 
-func TestACrashLosesASnapshotUntilTheCommitIndexIsSaved(t *testing.T) {
+func TestACrashLeavesASnapshotUnusedUntilTheCommitIndexIsSaved(t *testing.T) {
+	const unused = "A crash now would lose the commit index 5 (snapshot 2/5 stays on disk, but raft will not use it without that index)."
 	v := newReadyView(frameOf(t, 3, "cluster nodes=3 catchup=0", "settle", "campaign 1", "settle", "crash 3", "put a 1", "settle",
 		"snapshot 1", "restart 3", `until any(messages, .type == "MsgSnap")`, "ready 1", "deliver MsgSnap", "stage 3"))
-	if got, want := v.crashNow(), "A crash now would lose snapshot 2/5. The Messages would not be sent."; got != want {
+	if got, want := v.crashNow(), unused+" The Messages would not be sent."; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 	if words, safe := v.durability("Snapshot"); safe || words != "not valid yet" {
