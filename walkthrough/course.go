@@ -123,8 +123,11 @@ func (l *Lesson) In(language string) *Lesson {
 		return l
 	}
 	other := OwnLesson(language, l.Name)
-	if other == nil || !slices.EqualFunc(l.Steps, other.Steps, func(a, b Step) bool { return slices.Equal(a.conditions(), b.conditions()) }) {
+	if other == nil || !slices.EqualFunc(l.Whole().Steps, other.Steps, func(a, b Step) bool { return slices.Equal(a.conditions(), b.conditions()) }) {
 		return l
+	}
+	if l.whole != nil {
+		return other.For(l.Audience)
 	}
 	return other
 }
@@ -153,7 +156,7 @@ func (c *Course) Open(name string, stdin io.Reader) (*Course, *Lesson, error) {
 // After returns the lesson that follows l, nil if l is the last one or not in the course.
 func (c *Course) After(l *Lesson) *Lesson {
 	all := c.All()
-	if next := slices.Index(all, l) + 1; next > 0 && next < len(all) {
+	if next := slices.Index(all, l.Whole()) + 1; next > 0 && next < len(all) {
 		return all[next]
 	}
 	return nil

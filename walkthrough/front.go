@@ -21,9 +21,9 @@ type front struct {
 	Title    string   `toml:"title"`
 	Lang     string   `toml:"lang"`
 	Minutes  int      `toml:"minutes"`
-	Cluster  string   `toml:"cluster"`
-	Needs    []string `toml:"needs"`
-	Withhold bool     `toml:"withhold"`
+	Cluster  string   `toml:"cluster,omitempty"`
+	Needs    []string `toml:"needs,omitempty"`
+	Withhold bool     `toml:"withhold,omitempty"`
 }
 
 const maxMinutes = 240
@@ -77,6 +77,11 @@ func (p *parser) front(matter string) {
 	c, err := p.lines.Parse(strings.TrimSpace("cluster " + f.Cluster))
 	p.wrong(at, err)
 	l.Cluster = script.Line{Number: at, Command: c}
+	if strings.Contains(matter, "#") { // it can have comments
+		f.Cluster = strings.TrimSpace(strings.TrimPrefix(c.String(), "cluster"))
+		values, _ := toml.Marshal(f) // it has only texts and numbers
+		p.publish(1, strings.Count(matter, "\n"), "+++\n"+string(values))
+	}
 }
 
 // tomlError adds an error of the TOML decoder to the errors of the lesson, with the line where it occurred.

@@ -37,16 +37,22 @@ type Lesson struct {
 	numbered numberedOptions
 	// retired is the lesson's entry in retiredNumbers.
 	retired []int
-	// Withholds keeps the solutions of the tasks, and searches for them, from the students of raftviz serve, and out of links.
+	// Withholds is set if the author keeps the solutions of the tasks from each Audience.
 	Withholds bool
 	// LacksSolutions is set for a lesson from a link that was made without them.
 	LacksSolutions bool
-	// omissions are in the order of the file.
-	omissions []omission
+	// publicLines has the lines of source, without notes and hidden comments. An element can have no line, or several.
+	publicLines []string
+	// Audience and whole are set in a result of For.
+	Audience Audience
+	whole    *Lesson
 }
 
-// Source returns the text of the lesson's file.
+// Source returns the text of the lesson's file. If it lacks the solutions, only ParseLinkedAs accepts it.
 func (l *Lesson) Source() string { return l.source }
+
+// IsLinked reports whether the lesson comes from a link.
+func (l *Lesson) IsLinked() bool { return l.linkKey != "" }
 
 // Step is one step of a lesson.
 type Step struct {
@@ -68,6 +74,8 @@ type Step struct {
 	HidesOutput bool
 	// ShowsControls is set if the step is about the header, the tabs or the timeline, so that its slide has them.
 	ShowsControls bool
+	// ClosedBy is the step, from 1, of the task whose withheld solution this step needs. It is 0 for an open step.
+	ClosedBy int
 	// setup is the number of Lines above setupMark.
 	setup   int
 	folding folding
@@ -79,6 +87,9 @@ func (s *Step) HasResult() bool {
 	tellsOfSetup := len(setup) > 0 && len(s.After) > 0
 	return len(rest) > 0 || tellsOfSetup || s.Question != nil || s.Task != nil
 }
+
+// StartsCluster reports whether the step begins with a new cluster.
+func (s *Step) StartsCluster() bool { return len(s.Lines) > 0 && s.Lines[0].Command.StartsCluster() }
 
 // setupMark is the line that ends the commands which set up the situation of a step.
 const setupMark = "---"
@@ -192,7 +203,7 @@ func acts(all []script.Line) (lines []string) {
 // Questions returns the number of questions in the lesson.
 func (l *Lesson) Questions() int {
 	n := 0
-	for _, s := range l.Steps {
+	for _, s := range l.Whole().Steps {
 		if s.Question != nil {
 			n++
 		}

@@ -46,6 +46,7 @@ func parse(file, source, linkKey string) (*Lesson, error) {
 	}
 	source = strings.ReplaceAll(source, "\r\n", "\n")
 	p := &parser{lesson: &Lesson{Name: nameOf(file), File: file, source: source, linkKey: linkKey}}
+	p.lesson.publicLines = strings.SplitAfter(source, "\n")
 	matter, body, err := split(source)
 	if err != nil {
 		return nil, &script.Error{Name: file, Line: 1, Err: err}
@@ -229,7 +230,7 @@ func (p *parser) notes(n *ast.HTMLBlock, line int) {
 		p.wrong(line, say.Errorf("the lesson has HTML; allowed are only comments, which are the speaker's notes: <!-- ... -->"))
 		return
 	}
-	p.omit(line, source, "<!-- -->") // without it, the lists above and below would be one
+	p.publish(line, len(slices.Collect(strings.Lines(source))), "<!-- -->\n") // without it, the lists above and below would be one
 	if text = strings.TrimSpace(text); text != "" {
 		p.comments = append(p.comments, text)
 	}
@@ -300,6 +301,7 @@ func (p *parser) commands(n ast.Node, options []string, line int) {
 		}
 		c, err := p.lines.Parse(source)
 		p.wrong(at, err)
+		p.publishCommand(at, source, c.String())
 		if c.Spec != nil {
 			p.wrong(at, p.refuse(c))
 			p.refuseMistake(at, c.Mistake())

@@ -88,7 +88,7 @@ func (r Reached) withSolved(other Reached) Reached {
 // Solved returns the number of a lesson's tasks that the user has solved.
 func (p *Progress) Solved(l *Lesson) (count int) {
 	r := p.Of(l)
-	for _, step := range l.Tasks() {
+	for _, step := range l.Whole().Tasks() {
 		if r.Moves(step) > 0 {
 			count++
 		}

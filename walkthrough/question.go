@@ -73,8 +73,10 @@ type Option struct {
 	// WhyNot explains to a reader who chose this option why it is wrong. With several marks, it also explains a missing
 	// mark. It may be empty.
 	WhyNot []Span
-	// isChecked is set for a plain option that the author has marked as right.
-	isChecked bool
+	// IsChecked is set for a plain option that the author has marked as right.
+	IsChecked bool
+	// Place is its place in the file, from 1.
+	Place int
 }
 
 // ID identifies the option in a Progress. It is its condition, or the text of a plain option.
@@ -88,7 +90,7 @@ func (o Option) ID() string {
 // holds reports whether the option is right in v.
 func (o Option) holds(v *view.View) (bool, error) {
 	if o.Right == "" {
-		return o.isChecked, nil
+		return o.IsChecked, nil
 	}
 	c, err := condition.Compile(o.Right)
 	if err != nil {
@@ -235,6 +237,7 @@ func (p *parser) question(source string, line int, words []string) *Question {
 			p.wrong(at, say.Errorf("unexpected text after the explanation; each line of the explanation begins with >"))
 		case strings.HasPrefix(s, "- "):
 			o := p.option(s[2:], at)
+			o.Place = len(q.Options) + 1
 			q.Options = append(q.Options, o)
 			if o.Right == "" {
 				plainLine = cmp.Or(plainLine, at)
@@ -270,7 +273,7 @@ func (p *parser) question(source string, line int, words []string) *Question {
 // checkPlainOptions demands that all options are plain if one is, and that the right ones are checked then. line has the first
 // plain option, and is 0 for none.
 func (p *parser) checkPlainOptions(q *Question, line int) {
-	checked := slices.DeleteFunc(slices.Clone(q.Options), func(o Option) bool { return !o.isChecked })
+	checked := slices.DeleteFunc(slices.Clone(q.Options), func(o Option) bool { return !o.IsChecked })
 	switch {
 	case line == 0:
 	case q.hasConditions():
@@ -310,7 +313,7 @@ func (p *parser) option(source string, line int) (o Option) {
 			p.refuseMistake(line, c.Mistake())
 		}
 	case box != nil:
-		source, o.isChecked = source[len(box[0]):], box[1] != " "
+		source, o.IsChecked = source[len(box[0]):], box[1] != " "
 	}
 	var err error
 	if o.Text, err = paragraph(source); err != nil {

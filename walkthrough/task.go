@@ -29,6 +29,10 @@ type Task struct {
 	Hints [][]Span
 	// hintsDone has the condition under which each hint is no longer needed, nil for none.
 	hintsDone []*condition.Condition
+	// solutionLine is the line "solution:" in the file, and endLine the one that ends the block.
+	solutionLine, endLine int
+	// withoutSolution is the task for an audience from which the solution is withheld. All of them share it.
+	withoutSolution *Task
 }
 
 // NeededHints reports for each hint whether it is still needed, because its condition does not hold.
@@ -101,8 +105,10 @@ func (p *parser) task(n ast.Node, options []string, line int) {
 	p.limits(lines[student], first+student)
 	p.checksAndHints(lines[student+1:solution], first+student+1)
 	p.solution(lines[solution+1:], first+solution+1)
+	s.Task.solutionLine, s.Task.endLine = first+solution, first+n.Lines().Len()
+	s.Task.withoutSolution = new(*s.Task)
+	s.Task.withoutSolution.Solution = nil
 	if l := p.lesson; l.Withholds {
-		p.omit(first+solution+1, strings.Join(lines[solution+1:], "\n"))
 		l.LacksSolutions = l.LacksSolutions || l.IsLinked() && s.Task.Moves() == 0
 	}
 	if len(p.errors) == errorsBefore {
@@ -166,6 +172,7 @@ func (p *parser) limits(source string, line int) {
 		return
 	}
 	p.step.Task.Limits = grade.Limits(c.Args)
+	p.publishCommand(line, source, c.String())
 	for _, name := range p.step.Task.Limits.Allowed() {
 		isMove := slices.Contains(command.RuleBreakers, name) || name == grade.WrongApplied
 		if !isMove && !slices.Contains(rule.Algorithm.Names(), name) {
@@ -212,19 +219,25 @@ func (p *parser) hint(source string, line int) {
 // taskCheck reads a check, and its words from the lines above it.
 func (p *parser) taskCheck(source string, above []string, line int) {
 	t := p.step.Task
-	list, described := &t.Checks, &t.CheckWords
+	list, described, name := &t.Checks, &t.CheckWords, "expect"
 	if words := strings.Fields(source); len(words) > 0 && words[0] == "always" {
-		source, list, described = strings.Replace(source, "always", "expect", 1), &t.Always, &t.AlwaysWords
+		source, list, described, name = strings.Replace(source, "always", "expect", 1), &t.Always, &t.AlwaysWords, "always"
 	}
 	switch c, err := p.lines.Parse(source); {
 	case c.Spec == nil:
 		p.wrong(line, err)
+		p.publishCommand(line, source, "")
 	case !c.Spec.Checks || c.Spec.Run != nil:
 		p.wrong(line, say.Errorf(`%s: this is no check of a task; write the setup into a block "raft" above the task`, c.Spec.Name))
 	default:
 		p.refuseMistake(line, c.Mistake())
 		*list = append(*list, c)
-		*described = append(*described, grade.WordsAbove(above))
+		words, public := grade.WordsAbove(above), strings.Replace(c.String(), "expect", name, 1)+"\n"
+		*described = append(*described, words)
+		if words != "" { // the screen shows this comment
+			public = "# " + words + "\n" + public
+		}
+		p.publish(line, 1, public)
 	}
 }
 
@@ -232,7 +245,9 @@ func (p *parser) taskCheck(source string, above []string, line int) {
 func (p *parser) solution(lines []string, first int) {
 	s := p.step
 	for i, source := range lines {
-		switch c, err := p.lines.Parse(source); {
+		c, err := p.lines.Parse(source)
+		p.publishCommand(first+i, source, c.String())
+		switch {
 		case c.Spec == nil:
 			p.wrong(first+i, err)
 		case c.Spec.StartsLab():

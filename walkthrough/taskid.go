@@ -14,6 +14,7 @@ import (
 
 // TaskID returns the identity of the task of a step.
 func (l *Lesson) TaskID(step int) grade.TaskID {
+	l = l.Whole()
 	var acts []string
 	for _, line := range l.setupOf(step) {
 		if c := line.Command; c.Spec.Run != nil || c.StartsCluster() || c.Spec.Does(command.GivesState) {
@@ -28,6 +29,9 @@ func (l *Lesson) TaskID(step int) grade.TaskID {
 		Goal:   checksum(l.Steps[step].Task.Goal()),
 	}
 }
+
+// TaskKey identifies a task by its setup and goal. So it survives the other edits of a lesson.
+func TaskKey(id grade.TaskID) string { return id.Setup + "-" + id.Goal }
 
 func checksum(lines []string) string {
 	return fmt.Sprintf("%08x", crc32.ChecksumIEEE([]byte(strings.Join(lines, "\n"))))

@@ -24,18 +24,26 @@ func classesDir() string { return config.StateFile("classes") }
 
 // keep makes the server save its class, and resumes a saved one if the teacher wants that.
 func (s *serve) keep(server *sshserver.Server, name string) error {
-	isSaved := false
+	isSaved, hasStudents := false, false
 	err := server.Keep(classesDir(), name, func(saved class.SavedClass) (bool, error) {
-		isSaved = true
+		isSaved, hasStudents = true, saved.Places > 0
 		return s.decideToResume(saved, server.Hall.DescribeSaved())
 	})
-	if err == nil && s.chosenAddress != "" { // a crash prints no last line
+	if err != nil {
+		return err
+	}
+	if s.chosenAddress != "" { // a crash prints no last line
 		fmt.Fprintln(os.Stderr, s.F("each start chooses another port; to resume this class, give --listen %s --resume", s.chosenAddress))
 	}
-	if err == nil && s.resume && !isSaved {
+	others := server.Hall.DescribeOthers()
+	for _, line := range others {
+		fmt.Fprintln(os.Stderr, s.Say(line))
+	}
+	mayMeanOther := others != nil && !hasStudents && !s.hasResumeFlag
+	if mayMeanOther || s.resume && !isSaved {
 		return s.warnOfNewClass()
 	}
-	return err
+	return nil
 }
 
 // fillPort returns an address with the port of the listener, "" if it has a port of its own. A class is saved under that port.
@@ -48,7 +56,7 @@ func fillPort(address string, listener net.Addr) string {
 	return net.JoinHostPort(host, port)
 }
 
-// warnOfNewClass says that --resume has found nothing. It waits for an answer, because the presenter's screen would cover it.
+// warnOfNewClass says that no class with students is resumed. It waits for an answer, because the presenter's screen would cover it.
 func (s *serve) warnOfNewClass() error {
 	fmt.Fprintln(os.Stderr, s.T("no class is saved with this lesson, --listen, --keys and --hand-in; a new one begins"))
 	if !canAsk() {
@@ -84,9 +92,6 @@ func (s *serve) decideToResume(saved class.SavedClass, details []*say.Text) (res
 	fmt.Fprintln(os.Stderr, about)
 	for _, line := range details {
 		fmt.Fprintln(os.Stderr, s.Say(line))
-	}
-	if saved.Places > 0 && saved.Step > 0 {
-		fmt.Fprintln(os.Stderr, s.T("a student's votes and solutions count again when that student is back"))
 	}
 	resumes = s.resume || !s.hasResumeFlag
 	if !s.hasResumeFlag && canAsk() {

@@ -120,6 +120,39 @@ func TestServeAsksInATerminalBeforeItEndsAndBeforeItResumes(t *testing.T) {
 	teacher.press("\r", "code "+code)
 }
 
+func TestServeKeepsAClassThatGetsAFolderForHandInsAndNamesAnyOther(t *testing.T) {
+	dir, address := t.TempDir(), chooseAddress(t)
+	lesson, handIns := filepath.Join(dir, "course", "week.md"), filepath.Join(dir, "homework")
+	stopAt(t, os.Mkdir(filepath.Dir(lesson), 0o700))
+	stopAt(t, os.WriteFile(lesson, []byte("+++\ntitle = 'W'\nlang = 'en'\nminutes = 1\n+++\n## Elect\n"+
+		"```raft\nsettle\n```\n```task\nElect n2.\nstudent\nexpect leader == 2\nsolution:\ncampaign 2\nsettle\n```\n"), 0o600))
+	server, code := startWithoutTerminal(t, dir, "--listen", address, lesson)
+	anna, place := logIn(t, address, "anna", code)
+	anna.press("", "Explore a cluster")
+	anna.press(":walk week\r", "Elect n2")
+	anna.press(":campaign 2; settle\r", "Solved in")
+	endServer(server, syscall.SIGTERM)
+
+	server, resumed := startWithoutTerminal(t, dir, "--listen", address, "--hand-in", handIns, lesson)
+	if resumed != code {
+		t.Fatalf("with --hand-in, the code %s is %s", code, resumed)
+	}
+	anna, _ = logIn(t, address, place, "")
+	anna.press("", "type :hand-in and your name")
+	anna.press(":hand-in Anna\r", "handed in as Anna")
+	endServer(server, syscall.SIGTERM)
+
+	stopAt(t, os.Rename(filepath.Dir(lesson), filepath.Join(dir, "moved")))
+	for _, name := range []string{"week.md", "renamed.md"} {
+		moved := filepath.Join(dir, "moved", name)
+		stopAt(t, os.Rename(filepath.Join(dir, "moved", "week.md"), moved))
+		teacher, kill := startServer(t, dir, "--homework", "--listen", address, "--hand-in", handIns, moved)
+		command := fmt.Sprintf("raftviz serve --homework --listen %s --hand-in %s %s", address, handIns, lesson)
+		teacher.press("", `(?s)another class of this lesson.*students: 1.*`+regexp.QuoteMeta(command)+".*Press enter")
+		kill()
+	}
+}
+
 func TestServeWaitsInATerminalIfThereIsNothingToResume(t *testing.T) {
 	teacher, _ := startServer(t, t.TempDir(), "--code", "--listen", chooseAddress(t), "--resume")
 	teacher.press("", `(?s)no class is saved.*Press enter`)

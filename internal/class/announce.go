@@ -23,7 +23,7 @@ func (g *guest) announceQuestion(class *screen.Model, s *screen.Screens) {
 	if w == nil || m.Busy() || g.isBeingRestored() {
 		return
 	}
-	before, now := g.known, knownSlide{w.Lesson, w.Position, g.following[class].seen.ballot.rounds}
+	before, now := g.known, knownSlide{w.Lesson.Whole(), w.Position, g.following[class].seen.ballot.rounds}
 	if now == before || m != class && m.AtHome() && !w.TakesAnswer() {
 		return
 	}

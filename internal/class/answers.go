@@ -18,6 +18,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/ui/lessons/lessonstate"
 	"raftviz/ui/screen"
+	"raftviz/walkthrough"
 )
 
 // This file writes the ledger as a table for the teacher.
@@ -31,6 +32,7 @@ func (h *Hall) formatAnswers() []byte {
 	questions, headings := slices.SortedFunc(maps.Keys(polls), compareAsked), []string{"student", "place"}
 	outOf := 0
 	for _, q := range questions {
+		polls[q] = poll{choices: polls[q].choices, right: cmp.Or(h.findRight(q), polls[q].right)}
 		if polls[q].counts() {
 			outOf++
 		}
@@ -61,7 +63,7 @@ func (h *Hall) describeQuestion(q asked, right lessonstate.Choice) string {
 	if outline := h.outlineOf(q.Lesson); q.Step < len(outline) {
 		heading += ": " + outline[q.Step].Title
 	}
-	return fmt.Sprintf("%s (right: %s)", heading, cmp.Or(formatChoice(right), "not shown yet"))
+	return fmt.Sprintf("%s (right: %s)", heading, cmp.Or(formatChoice(right), "unknown"))
 }
 
 // formatChoice returns the numbers of the options on the screen, such as "1+3".
@@ -69,16 +71,43 @@ func formatChoice(c lessonstate.Choice) string {
 	return strings.Join(say.Each(c.Options(), func(option int) string { return strconv.Itoa(option + 1) }), "+")
 }
 
-// solveHomework gives the ledger the right answers of the homework, if a file needs them. A lesson that fails has none after
-// its error.
-func (h *Hall) solveHomework(ctx context.Context) {
+// solve returns the right answer for each step of a lesson. A lesson that fails has none after its error.
+func solve(l *walkthrough.Lesson) (right []lessonstate.Choice) {
+	numbers, _ := l.RightChoices(context.Background()) // the last file of a class needs them too
+	for step, number := range numbers {
+		right = append(right, lessonstate.ChoiceOfNumber(l.Steps[step].Question, number))
+	}
+	return right
+}
+
+// findRight returns the right answer to a question, whether or not the class has seen it. It is zero if that is unknown.
+func (h *Hall) findRight(q asked) lessonstate.Choice {
+	h.mu.Lock()
+	solver := h.solvers[q.Lesson]
+	h.mu.Unlock()
+	if solver == nil || q.Step >= len(solver()) { // the lesson can be gone, or newer than a vote of 0.13.0
+		return 0
+	}
+	return solver()[q.Step]
+}
+
+// solveHomework gives the ledger the right answers of the homework, if a file needs them.
+func (h *Hall) solveHomework() {
 	for _, l := range h.homework {
-		if l.Questions() == 0 || !h.folder.Accepts() {
-			continue
+		for step, s := range l.Steps {
+			if q := (asked{l.Key(), step}); s.Question != nil && h.folder.Accepts() {
+				h.votes.setRight(q, h.findRight(q))
+			}
 		}
-		right, _ := l.RightChoices(ctx)
-		for step, number := range right {
-			h.votes.setRight(asked{l.Key(), step}, lessonstate.ChoiceOfNumber(l.Steps[step].Question, number))
+	}
+}
+
+// countVotes freezes and judges each vote but the open one, so that the list of the scores has it.
+func (h *Hall) countVotes() {
+	open := h.openVote()
+	for q, p := range h.votes.copyVoted() {
+		if isOpen := open.Lesson != nil && q == (asked{open.Lesson.Key(), open.Step}); !isOpen {
+			h.votes.setOutcome(q, outcome{isFrozen: true, right: cmp.Or(h.findRight(q), p.right)})
 		}
 	}
 }
@@ -86,8 +115,12 @@ func (h *Hall) solveHomework(ctx context.Context) {
 // keepAnswers brings the file of the answers in the folder of the hand-ins up to date. It leaves a file that the teacher has
 // changed, or that another class has written, and takes a free name. class writes the file of the class.
 func (h *Hall) keepAnswers(class *writer) {
-	table, dir, name := h.formatAnswers(), h.folder.Dir(), h.answers.Name
-	if table == nil || dir == "" {
+	dir, name := h.folder.Dir(), h.answers.Name
+	if dir == "" {
+		return
+	}
+	table := h.formatAnswers()
+	if table == nil {
 		return
 	}
 	old, err := os.ReadFile(filepath.Join(dir, name))

@@ -13,7 +13,7 @@ import (
 
 // readAnswers brings the file of the answers up to date, and returns its lines by their second cell.
 func (c *savedClass) readAnswers() map[string]string {
-	c.hall.solveHomework(c.t.Context())
+	c.hall.solveHomework()
 	c.hall.keepAnswers(&writer{hall: c.hall, file: c.hall.files.Class()})
 	rows := map[string]string{}
 	for line := range strings.Lines(c.readHandIn("answers.csv")) {
@@ -31,7 +31,7 @@ func beginPollAsHomework(t *testing.T) *savedClass {
 	c := beginSavedClass(t, nil)
 	c.homework = []*walkthrough.Lesson{pollLesson(t)}
 	c.hall.SetHomework(c.homework)
-	c.hall.solveHomework(t.Context())
+	c.hall.solveHomework()
 	return c
 }
 
@@ -39,8 +39,7 @@ func TestALookAtTheLastPageMakesNoAnswerFinal(t *testing.T) {
 	c := beginPollAsHomework(t)
 	anna := c.join("anna")
 	anna.Enter("walk poll")
-	anna.openStep(pollQuestions)
-	anna.Press(" ")
+	c.jump(anna, pollQuestions, " ")
 	anna.openStep(0)
 	anna.Press("2", "1", " ", " ", "1", "2", " ")
 	if got := c.readAnswers()["1"]; got != ",1,1,1+2,2,2" {
@@ -51,11 +50,11 @@ func TestALookAtTheLastPageMakesNoAnswerFinal(t *testing.T) {
 func TestNoScreenJudgesAnAnswerThatCanStillChange(t *testing.T) {
 	var screens [2]string
 	for i, digit := range []string{"1", "2"} {
-		anna := beginPollAsHomework(t).join("anna")
+		c := beginPollAsHomework(t)
+		anna := c.join("anna")
 		anna.Enter("walk poll")
 		anna.Press(digit)
-		anna.openStep(pollQuestions)
-		anna.Press(" ")
+		c.jump(anna, pollQuestions, " ")
 		screens[i] = anna.M.View()
 		anna.Press("L")
 		screens[i] += anna.M.View()
@@ -71,8 +70,7 @@ func TestTheLastPageHasTheScoreOfTheFile(t *testing.T) {
 	anna := c.join("anna")
 	anna.Enter("walk poll")
 	anna.Press("2", " ", "backspace", "1", " ", " ", "1", "2", " ")
-	anna.openStep(pollQuestions)
-	anna.Press(" ")
+	c.jump(anna, pollQuestions, " ")
 	anna.Shows("2 of 2 questions answered right", "your teacher gets your first answers: 1 of 2 right")
 	if got := c.readAnswers()["1"]; got != ",1,2,1+2,1,2" {
 		t.Errorf("the row is %q", got)
@@ -88,8 +86,7 @@ func TestHomeworkCountsTheAnswerFromBeforeItsResult(t *testing.T) {
 	ben.Press(" ", " ", "backspace", "1")
 	ben.Shows("your teacher does not get this answer")
 	ben.Press(" ", " ", "3")
-	ben.openStep(pollQuestions)
-	ben.Press(" ")
+	c.jump(ben, pollQuestions, " ")
 	ben.openStep(1)
 	ben.Press(" ", "backspace", "1", "2")
 	for range 2 {
@@ -114,7 +111,7 @@ func TestTheFileOfTheAnswersReplacesNoFileOfTheTeacher(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	c.hall.SaveChanges(ctx)
-	if own, now := c.readHandIn("answers.csv"), c.readHandIn("answers-2.csv"); own != "my,notes\n" || !strings.HasSuffix(now, "not shown yet),score,out of\n,1,2,0,0\n") {
+	if own, now := c.readHandIn("answers.csv"), c.readHandIn("answers-2.csv"); own != "my,notes\n" || !strings.HasSuffix(now, "(right: 1),score,out of\n,1,2,0,1\n") {
 		t.Errorf("the files are %q and %q", own, now)
 	}
 	t.Chdir(c.handIns)
@@ -139,7 +136,7 @@ func TestADigitVotesUntilTheNameHasBegun(t *testing.T) {
 	c.showStep(anna, 2)
 	anna.Press("3", "enter", "3")
 	anna.Lacks("your name")
-	if got := c.readAnswers()["1"]; got != "Ola 013,1,2,3,0,0" {
+	if got := c.readAnswers()["1"]; got != "Ola 013,1,2,3,0,2" {
 		t.Errorf("the row is %q", got)
 	}
 }

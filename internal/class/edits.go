@@ -2,6 +2,7 @@ package class
 
 import (
 	"maps"
+	"sync"
 
 	"raftviz/ui/lessons"
 	"raftviz/ui/lessons/lessonstate"
@@ -35,6 +36,7 @@ func (h *Hall) followEdit(l *walkthrough.Lesson) {
 	defer h.mu.Unlock()
 	e := lessonEdit{key, lessonstate.Compare(h.outlines[key], now)}
 	h.outlines[key] = now
+	h.solvers[key] = sync.OnceValue(func() []lessonstate.Choice { return solve(l) })
 	if e.KeepsNumbers() {
 		return
 	}

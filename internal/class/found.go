@@ -121,7 +121,7 @@ func (h *Hall) DescribeSaved() (lines []*say.Text) {
 		warnings = append(warnings, say.New("warning: %s cannot be used: %s; the students keep their work, but the code is new and the lesson begins again",
 			say.Printable(string(h.found.folder.Class())), say.OfError(h.found.unread)))
 	}
-	return slices.Concat(lines, warnings, h.describeEdits())
+	return slices.Concat(lines, warnings, h.describeEdits(), h.describeDroppedVotes())
 }
 
 // describeEdits returns a warning for each lesson of the class that has changed.
@@ -143,12 +143,23 @@ func (h *Hall) describeEdits() (warnings []*say.Text) {
 
 func describeEdit(key string, e lessonstate.Edit) []*say.Text {
 	lines := []*say.Text{say.New("warning: the lesson has changed: %s", say.Printable(key))}
-	questions, tasks := e.Lost()
-	for _, title := range questions {
-		lines = append(lines, say.New("  %s", say.New("the question of %q has changed, so its votes are dropped", say.Printable(title))))
-	}
-	for _, title := range tasks {
+	for _, title := range e.LostTasks() {
 		lines = append(lines, say.New("  %s", say.New("the task of %q has changed, so earlier moves do not count for it", say.Printable(title))))
+	}
+	return lines
+}
+
+// describeDroppedVotes returns a line for each question whose saved votes do not fit today's lesson.
+func (h *Hall) describeDroppedVotes() (lines []*say.Text) {
+	isNamed := map[storedStep]bool{}
+	for _, p := range h.found.places {
+		for _, v := range p.votes {
+			outline := h.savedOutline(p.outlines, v.Lesson)
+			if _, choice := h.findVote(p.outlines, v); choice == 0 && !isNamed[v.storedStep] && v.Step < len(outline) {
+				isNamed[v.storedStep] = true
+				lines = append(lines, say.New("  %s", say.New("the question of %q has changed, so its votes are dropped", say.Printable(outline[v.Step].Title))))
+			}
+		}
 	}
 	return lines
 }

@@ -130,6 +130,7 @@ func (g *guest) Display() display.Display { return g.firstDisplay }
 func (g *guest) Rights() screen.Rights {
 	r := screen.Rights{
 		InClass: true, GetsNoSolutions: g.hall.withholds.Load(), OpenVote: g.hall.openVote(), ShortestPicture: 4 * player.Frame, Screens: 6,
+		Homework: g.hall.homework,
 	}
 	if g.hall.Presented() {
 		r.AllowedInClass = g.hall.allowedInClass
@@ -175,7 +176,7 @@ func (g *guest) Updated(s *screen.Screens, msg tea.Msg) tea.Cmd {
 	if size, ok := msg.(tea.WindowSizeMsg); ok {
 		g.width = size.Width
 	}
-	if now, ok := stageOf(s.Top(), g.following[s.Top()]); ok {
+	if now, ok := stageOf(s.Top(), g.following[s.Top()]); ok && !g.hall.isClosedToClass(now) {
 		now.publish(&g.stage)
 	}
 	g.Worked(s.Top())
@@ -206,7 +207,7 @@ func (g *guest) Show(m *screen.Model, f *frame.Frame) {
 	if g.hall.Presented() {
 		g.showClass(m, f)
 	}
-	if w := m.Mode().Lesson(); w != nil && w.Current() == nil && g.hall.collectsAnswers(w) {
+	if w := m.Mode().Lesson(); w != nil && w.Current() == nil && g.collectsAnswers(w) {
 		f.Lesson.Result = strings.TrimPrefix(f.Lesson.Result+"\n", "\n") + g.describeRecorded(m, w)
 	}
 	if g.needsWayBack() {

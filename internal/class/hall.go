@@ -40,7 +40,9 @@ import (
 // Hall has what the users of a server share: the processor, the memory, and the lesson of the presenter if there is one.
 type Hall struct {
 	// Join says how others connect. The presenter's screen shows it.
-	Join   string
+	Join string
+	// Start is saved with the class.
+	Start  Start
 	turns  *cmdrunner.Turns
 	memory *heapguard.Guard
 	// folder has the names and the work of the guests.
@@ -83,7 +85,9 @@ type Hall struct {
 	hasKeys bool
 	// outlines has the versions of the lessons in which the hall counts steps and options.
 	outlines outlines
-	places   map[classfile.File]*place
+	// solvers has the result of Lesson.RightChoices for each of these versions. The first call runs the lesson.
+	solvers map[string]func() []lessonstate.Choice
+	places  map[classfile.File]*place
 	// failures has the files that lack changes.
 	failures map[classfile.File]failure
 	// closing counts the seats whose last save has not ended. closingSince is when the first of them began to close.
@@ -109,14 +113,14 @@ func askedIn(w *lessonstate.Walk) asked { return asked{w.Lesson.Key(), w.Step} }
 func NewHall(n int) *Hall {
 	return &Hall{
 		turns: cmdrunner.NewTurns(n), memory: heapguard.New(), folder: handin.New("", nil),
-		votes: ledger{polls: map[asked]*poll{}}, outlines: outlines{}, saving: newSaveDelay(),
+		votes: ledger{polls: map[asked]*poll{}}, outlines: outlines{}, solvers: map[string]func() []lessonstate.Choice{}, saving: newSaveDelay(),
 		keys: map[string]GuestKey{}, places: map[classfile.File]*place{}, failures: map[classfile.File]failure{},
 	}
 }
 
 // SetHomework offers lessons to the guests of a hall without a presenter. Call it before NewSeat.
 func (h *Hall) SetHomework(lessons []*walkthrough.Lesson) {
-	h.homework = lessons
+	h.homework, h.Start.IsHomework = lessons, true
 	h.SetLessons(lessons)
 	h.withholds.Store(slices.ContainsFunc(lessons, func(l *walkthrough.Lesson) bool { return l.Withholds }))
 }

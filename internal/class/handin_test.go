@@ -100,6 +100,7 @@ func TestAWithheldSolutionIsInNoHistory(t *testing.T) {
 	c.tells("the class withholds", "can leader == 3")
 	c.tells("the class withholds", "explore")
 	c.teacher.Enter("skip", "solution")
+	c.teacher.Press("y")
 	if !c.teacher.M.Mode().Lesson().Attempt.Reached {
 		t.Error("the teacher cannot play the solution")
 	}
@@ -305,7 +306,8 @@ func TestAHandedInSessionHasNoWithheldSolution(t *testing.T) {
 func TestAPresentersFileSaysThatItHasAWithheldSolution(t *testing.T) {
 	c := openTaskClass(t, "minutes =", "withhold = true\nminutes =")
 	file := filepath.Join(t.TempDir(), "shown.raft")
-	c.teacher.Enter("solution", "save "+strconv.Quote(file))
+	c.teacher.Press("Y", "y")
+	c.teacher.Enter("save " + strconv.Quote(file))
 	if h := grade.ReadHeader(file); !h.SawSolution {
 		t.Errorf("the header is %+v", h)
 	}

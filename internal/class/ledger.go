@@ -94,14 +94,14 @@ func (l *ledger) copyVoted() map[asked]poll {
 	return polls
 }
 
-// restoreVote and restoreOutcome take over what the files of a class have.
+// restoreVote takes over a vote that the files of a class have.
 func (l *ledger) restoreVote(q asked, place int, c lessonstate.Choice) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.pollOf(q).choices[place] = c
 }
 
-func (l *ledger) restoreOutcome(q asked, o outcome) {
+func (l *ledger) setOutcome(q asked, o outcome) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.pollOf(q).outcome = o
@@ -132,7 +132,7 @@ func (l *ledger) noteRight(lesson string, done []lessonstate.Result) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for step, result := range done {
-		if p := l.polls[asked{lesson, step}]; p != nil && p.isFrozen {
+		if p := l.polls[asked{lesson, step}]; p != nil && p.isFrozen && result.Right != 0 {
 			p.right = result.Right
 		}
 	}

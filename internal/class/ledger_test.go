@@ -165,10 +165,8 @@ func (c *polling) checkFile() {
 				}
 			}
 			want = append(want, strings.Join(options, "+"))
-			if c.frozen[step] {
-				outOf++
-			}
-			if c.frozen[step] && m.isRight(step) {
+			outOf++
+			if m.isRight(step) {
 				score++
 			}
 		}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"os"
 	"slices"
+	"strings"
 	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
@@ -163,7 +164,7 @@ func (p *presenter) classItems(m *screen.Model) (items []screen.Item) {
 	if len(items) == 0 {
 		items = append(items, screen.Item{Does: m.F("%d students are here; none has a cluster of their own", connected), Act: func(*screen.Model) {}})
 	}
-	if p.hall.hasKeys || p.hall.folder.Accepts() || p.hall.votes.listScoredLessons() != nil {
+	if p.hall.hasKeys || p.hall.folder.Accepts() || len(p.hall.votes.copyVoted()) > 0 {
 		items = append(items, p.hall.rosterItem(m))
 	}
 	return append(items, giving...)
@@ -211,15 +212,15 @@ func (p *presenter) notePosition(screens []*screen.Model) {
 		if w.Running {
 			return
 		}
-		if p.noted != w.Lesson {
-			p.noted = w.Lesson
-			p.hall.followEdit(w.Lesson)
+		if p.noted != w.Lesson.Whole() {
+			p.noted = w.Lesson.Whole()
+			p.hall.followEdit(p.noted)
 		}
 		if p.resumed.Lesson == w.Lesson.Key() && p.resumed.Position == w.Position {
 			w.Click = p.resumed.Click
 		}
 		p.resumed = position{}
-		p.hall.presented.set(presented{position{w.Lesson.Key(), w.Position, w.Click}, p.ballot})
+		p.hall.presented.set(presented{position{w.Lesson.Key(), w.Position, w.Click, strings.Join(w.Lesson.Audience.Known, " ")}, p.ballot})
 		return
 	}
 }
@@ -264,5 +265,5 @@ func (p *presenter) publishLater(wait time.Duration) tea.Cmd {
 
 func withholds(m *screen.Model) bool {
 	w := m.Mode().Lesson()
-	return w != nil && w.Withholds
+	return w != nil && w.Lesson.Withholds
 }

@@ -98,6 +98,15 @@ func (p *program) openStep(step int) {
 	}
 }
 
+// jump opens a step of the homework past its open questions, as 0.17.0 has allowed. Its saved classes have such students.
+// The keys follow in that step.
+func (c *savedClass) jump(s seated, step int, keys ...string) {
+	c.hall.homework = nil
+	s.openStep(step)
+	s.Press(keys...)
+	c.hall.homework = c.homework
+}
+
 // showStep shows a step to a student: on the presenter's screen, or else in their homework.
 func (c *savedClass) showStep(s seated, step int) {
 	c.t.Helper()
@@ -110,7 +119,7 @@ func (c *savedClass) showStep(s seated, step int) {
 			s.leaveOwnScreens()
 			s.Enter("walk quiz")
 		}
-		s.openStep(step)
+		c.jump(s, step)
 	}
 	if w := s.M.Mode().Lesson(); w == nil || w.Step != step {
 		c.t.Fatalf("the student is not at step %d:\n%s", step+1, s.M.View())
@@ -120,7 +129,7 @@ func (c *savedClass) showStep(s seated, step int) {
 func (c *savedClass) showEnd(s seated) {
 	if c.lesson == nil {
 		c.showStep(s, len(quizHasTask))
-		s.Press(" ")
+		c.jump(s, len(quizHasTask), " ")
 		return
 	}
 	c.teacher.openStep(len(quizHasTask))

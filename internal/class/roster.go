@@ -16,6 +16,7 @@ import (
 // rosterItem returns the item that opens the list. Followers do not get a pager.
 func (h *Hall) rosterItem(m *screen.Model) screen.Item {
 	return screen.Item{Key: "n", Does: m.T("names, scores, and who has solved what"), About: m.T("only on your screen: mind the projector"), Act: func(m *screen.Model) {
+		h.countVotes()
 		m.OpenSavable(m.T("names, scores, and who has solved what"), cmp.Or(h.roster(m), m.T("nobody has come yet")), h.saveAnswers)
 	}}
 }

@@ -25,6 +25,8 @@ type position struct {
 	Lesson string
 	lessonstate.Position
 	Click int
+	// Known is that of the lesson's Audience, with a blank between its keys.
+	Known string
 }
 
 // SavedClass describes a class that can be resumed.
@@ -86,11 +88,26 @@ func (h *Hall) chooseClass(resumes func(SavedClass) (bool, error)) error {
 func (h *Hall) resume(stored storedClass) {
 	p, b := stored.Position, stored.Ballot
 	h.presented.set(presented{
-		position{p.Lesson, lessonstate.Position(p.StoredPosition), p.Click},
+		position{p.Lesson, lessonstate.Position(p.StoredPosition), p.Click, strings.Join(h.listKnown(stored), " ")},
 		ballot{shown: asked(b.Shown), repeated: asked(b.Repeated), earlier: b.Earlier},
 	})
 	h.outlines, h.guessed, h.answers = stored.listOutlines(), stored.Guessed, stored.Answers
 	h.followEdits()
+}
+
+// listKnown returns the tasks whose solution a saved class has seen. Up to 0.17.0, it has seen each one on which an earlier step has built.
+func (h *Hall) listKnown(c storedClass) []string {
+	lesson := lessons.Find(c.Position.Lesson, "en", h.lessons)
+	if c.Known != nil || lesson == nil || lessonstate.Compare(c.Outlines[lesson.Key()], lessonstate.OutlineOf(lesson)).Exists() {
+		return c.Known
+	}
+	var class walkthrough.Audience
+	for _, task := range lesson.Tasks() {
+		if task < c.Position.Step && lesson.BuildsOn(task) {
+			class = class.Knowing(lesson, task)
+		}
+	}
+	return class.Known
 }
 
 // listOutlines returns the outlines of the lessons that the file names. An outline is nil if it is unknown.
@@ -138,12 +155,11 @@ func (h *Hall) ResumeLesson(w lessons.Walk) lessons.Walk {
 	if lesson == nil {
 		return w
 	}
-	w.Lesson = lesson
+	w.Lesson = lesson.For(walkthrough.Audience{Known: strings.Fields(saved.Known)})
 	if saved.Step >= len(lesson.Steps) {
 		return w.At(lessonstate.Position{Step: len(lesson.Steps)})
 	}
-	isWithheld := lesson.Withholds && lesson.Steps[saved.Step].Task != nil
-	w.Progress.Set(lesson, walkthrough.Reached{Step: saved.Step, Done: saved.Ran && !isWithheld})
+	w.Progress.Set(lesson, walkthrough.Reached{Step: saved.Step, Done: saved.Ran})
 	return w
 }
 
@@ -153,9 +169,7 @@ func (h *Hall) SaveChanges(ctx context.Context) {
 		return
 	}
 	w := &writer{hall: h, file: h.files.Class()}
-	if h.solveHomework(ctx); h.homework != nil && ctx.Err() != nil {
-		return // the file of the answers would lack its scores
-	}
+	h.solveHomework()
 	for isLast := false; !isLast; h.saving.wait(ctx, saveInterval) {
 		isLast = ctx.Err() != nil
 		h.saveClass(w)
@@ -167,8 +181,9 @@ func (h *Hall) saveClass(w *writer) {
 	h.mu.Lock()
 	now := h.presented.get()
 	stored := storedClass{
-		Code: h.code, Outlines: maps.Clone(h.outlines), Guessed: h.guessed, Frozen: h.storeOutcomes(), Answers: h.answers,
+		Code: h.code, Start: h.Start, Outlines: maps.Clone(h.outlines), Guessed: h.guessed, Frozen: h.storeOutcomes(), Answers: h.answers,
 		Position: storedPosition{now.position.Lesson, lessonstate.StoredPosition(now.position.Position), now.position.Click},
+		Known:    strings.Fields(now.position.Known),
 		Ballot:   storedBallot{storedStep(now.ballot.shown), storedStep(now.ballot.repeated), now.ballot.earlier},
 	}
 	h.mu.Unlock()

@@ -42,7 +42,7 @@ func (h *Hall) restoreLedger(found foundClass) {
 	}
 	for _, o := range found.stored.Frozen {
 		if q, right := h.findVote(found.stored.Outlines, storedVote{storedRound{storedStep: o.storedStep}, o.Right}); q != (asked{}) {
-			h.votes.restoreOutcome(q, outcome{isFrozen: true, right: right})
+			h.votes.setOutcome(q, outcome{isFrozen: true, right: right})
 		}
 	}
 	if found.stored.Frozen == nil { // the class has gone on from each other question that has votes

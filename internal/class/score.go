@@ -20,13 +20,13 @@ func (g *guest) showScore(class *screen.Model) {
 	}
 	sheet := g.hall.votes.sheetOf(g.number, w.Lesson.Key())
 	maps.DeleteFunc(sheet.Answers, func(step int, c lessonstate.Choice) bool { // the lesson can be newer than a vote of 0.13.0
-		return step >= len(w.Lesson.Steps) || !c.Fits(w.Lesson.Steps[step].Question)
+		return step >= len(w.Lesson.Steps) || !c.Fits(w.Lesson.Whole().Steps[step].Question)
 	})
 	w.Answers, w.Asked, w.IsVoteClosed = sheet.Answers, sheet.Right, g.isVoteClosed(class, w)
 	if w.Current() != nil {
 		return // only the last page counts the tasks
 	}
-	for _, step := range w.Lesson.Tasks() {
+	for _, step := range w.Lesson.Whole().Tasks() {
 		noteSolved(w.Progress, w.Lesson, step, g.hall.solutionOf(g, asked{w.Lesson.Key(), step}).moves)
 		noteSolved(w.Progress, w.Lesson, step, g.student.Moves(w.Lesson.TaskID(step))) // a file can be newer than the place
 	}

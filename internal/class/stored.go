@@ -21,6 +21,10 @@ type storedClass struct {
 	Code     string         `json:"code,omitempty"`
 	Position storedPosition `json:"position,omitzero"`
 	Ballot   storedBallot   `json:"ballot,omitzero"`
+	// Start is missing up to 0.17.0.
+	Start Start `json:"start,omitzero"`
+	// Known is that of the presenter's Audience. It is missing up to 0.17.0, and later it is there even if it is empty.
+	Known []string `json:"known"`
 	// Frozen has the questions whose answer was shown. It is missing up to 0.15.0, and later it is there even if it is empty.
 	Frozen []storedOutcome `json:"frozen"`
 	// Rounds has the repeated votes of a class up to 0.15.0. A vote stands in each round, so no round is used.

@@ -2,7 +2,6 @@ package class
 
 import (
 	"maps"
-	"slices"
 
 	"raftviz/ui/frame"
 	"raftviz/ui/lessons"
@@ -40,7 +39,7 @@ func (b ballot) addTo(shown *frame.Lesson, w *lessonstate.Walk) {
 func (h *Hall) listChoices(l *walkthrough.Lesson, step int) map[int]lessonstate.Choice {
 	choices := h.votes.choicesOn(asked{l.Key(), step})
 	maps.DeleteFunc(choices, func(_ int, c lessonstate.Choice) bool { // the lesson can be newer than a vote of 0.13.0
-		return !c.Fits(l.Steps[step].Question)
+		return !c.Fits(l.Whole().Steps[step].Question)
 	})
 	return choices
 }
@@ -192,21 +191,16 @@ func (g *guest) vote(m *screen.Model, w *lessonstate.Walk) {
 	m.ShowNote(lessons.DescribeAnswer(m, w))
 }
 
-// isHomework reports whether the answers in a lesson go to the ledger without a presenter.
-func (h *Hall) isHomework(w *lessonstate.Walk) bool {
-	return slices.ContainsFunc(h.homework, func(l *walkthrough.Lesson) bool { return l.Key() == w.Lesson.Key() })
-}
-
-// collectsAnswers reports whether the teacher gets a file with the answers in a homework.
-func (h *Hall) collectsAnswers(w *lessonstate.Walk) bool {
-	return h.isHomework(w) && h.folder.Accepts() && w.Lesson.Questions() > 0
+// collectsAnswers reports whether the teacher gets a file with the guest's answers in a homework.
+func (g *guest) collectsAnswers(w *lessonstate.Walk) bool {
+	return g.Rights().IsHomework(w.Lesson) && g.hall.folder.Accepts() && w.Lesson.Questions() > 0
 }
 
 // Answered records the guest's answer in a homework. They can change it until they have seen the step's result.
 func (g *guest) Answered(m *screen.Model) {
 	w := m.Mode().Lesson()
 	switch {
-	case !g.hall.isHomework(w):
+	case !g.Rights().IsHomework(w.Lesson):
 	case !w.Passed(w.Step) && g.hall.votes.cast(askedIn(w), g.number, w.Answers[w.Step]):
 		g.saveVote()
 	case g.hall.folder.Accepts():

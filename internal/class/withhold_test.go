@@ -35,6 +35,8 @@ func beginExam(t *testing.T, edits ...string) (*savedClass, seated) {
 	c.homework = []*walkthrough.Lesson{parseExam(t, edits...)}
 	c.hall.SetHomework(c.homework)
 	s := c.joinWithRelay("anna")
+	s.Enter("walk exam")
+	s.Press("1", " ")
 	s.Enter("walk exam step 2")
 	return c, s
 }
@@ -199,7 +201,7 @@ func TestAPlaceThatIsBehindTheBarReturnsToItsTask(t *testing.T) {
 	}
 }
 
-func TestOnlyACopyOfThePresentersLessonIsBehindTheTasksThatTheyHavePassed(t *testing.T) {
+func TestOnlyACopyOfThePresentersLessonIsBehindTheTasksThatTheyHaveShown(t *testing.T) {
 	c := beginSavedClass(t, parseExam(t))
 	s := c.join("anna")
 	s.Press("1")
@@ -209,6 +211,7 @@ func TestOnlyACopyOfThePresentersLessonIsBehindTheTasksThatTheyHavePassed(t *tes
 	if s.hasSecret() {
 		t.Fatal("the copy of the open task has the solution")
 	}
+	c.teacher.Press("Y", "y")
 	c.showStep(s, 2)
 	s.Press("a")
 	c.restart(s)
@@ -231,19 +234,29 @@ func TestARestoredCopyStaysBehindTheTaskThatTheStudentHasSolved(t *testing.T) {
 	s.Shows("3 of 4: Afterwards")
 }
 
-func TestATaskThatBarsTheWayOffersNoSkip(t *testing.T) {
+func TestSkippingATaskSaysThatItsLaterStepsStayClosed(t *testing.T) {
 	_, s := beginExam(t)
-	s.Lacks("X skip")
-	_, s = beginExam(t, "put x 1", "cluster nodes=2")
-	s.Shows("X skip")
+	s.Press("X")
+	if s.Shows("the end", "solve the task first"); s.hasSecret() {
+		t.Error("the last page has the solution")
+	}
 }
 
-func TestThePresenterLearnsThatTheNextStepHasTheSolution(t *testing.T) {
-	for first, want := range map[string]string{"put x 1": "the next step builds on the solution", "cluster nodes=2": "again goes on without it"} {
-		c := beginSavedClass(t, parseExam(t, "put x 1", first))
+func TestThePresenterLearnsWhatTheStepAfterATaskShows(t *testing.T) {
+	for _, tt := range []struct {
+		edits      []string
+		skip, note string
+	}{
+		{nil, "X skip", "the next steps need the solution: Y shows it"},
+		{[]string{"put x 1", "cluster nodes=2"}, "X skip", "again goes on without it"},
+		{[]string{"withhold = true", ""}, "X go on from the solution", "the next step builds on the solution"},
+		{[]string{"withhold = true", "", "```raft\nput x 1\nsettle\n```", ""}, "X go on from the solution", "the next step builds on the solution"},
+		{[]string{"withhold = true", "", "put x 1", "cluster nodes=2"}, "X skip", "again goes on without it"},
+	} {
+		c := beginSavedClass(t, parseExam(t, tt.edits...))
 		c.showStep(c.join("anna"), 1)
 		c.teacher.Press(" ")
-		c.teacher.Shows(want)
+		c.teacher.Shows(tt.skip, tt.note)
 	}
 }
 
@@ -262,8 +275,10 @@ func TestTheStepsFromTheNextClusterOnStayOpen(t *testing.T) {
 		"## Anew\n```raft\ncluster nodes=3\nsettle\n---\n```\n## Summary")
 	s.Press("X")
 	s.Shows("5 of 6: Anew")
-	s.Press("backspace")
 	s.Shows("solve the task first")
+	s.Press("backspace")
+	s.Shows("2 of 6: Elect")
+	s.Press("X")
 	c.restart(s)
 	s = c.join("anna")
 	s.openStep(5)

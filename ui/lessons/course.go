@@ -191,6 +191,9 @@ func readingText(l *walkthrough.Lesson, r walkthrough.Reached) string {
 func openFrom(m *screen.Model, w Walk) {
 	if now := m.Mode().Lesson(); now != nil {
 		w.Progress, w.Presents = now.Progress, now.Presents
+		if now.Presents != nil { // the class has seen these solutions
+			w.Lesson = w.Lesson.For(walkthrough.Audience{Known: now.Lesson.Audience.Known})
+		}
 	}
 	if now, ok := m.Mode().(*lessonMode); ok && now.endsPresentation {
 		w = withOwnPresentation(w)

@@ -20,7 +20,7 @@ func Follow(m *screen.Model, follows screen.Mode, w *lessonstate.Walk, comeBack,
 	m.SwitchTo(l)
 }
 
-// CopyOf returns a reader's own copy of a followed lesson, at the same step. It has a progress of its own.
+// CopyOf returns a reader's own copy of a followed lesson, at the same step and for the same audience. It has a progress of its own.
 func CopyOf(followed *lessonstate.Walk) Walk {
 	progress, _ := walkthrough.OpenProgress("") // it reads no file
 	lesson := followed.Lesson

@@ -10,6 +10,9 @@
 // A presented step is a slide: the same screen, without the rows that nobody uses. Handouts are slides without their text.
 // The ring finds the marked messages and clients in the recorded steps of the page.
 //
+// The screen has only the lesson that its audience may have: see walkthrough.Lesson.For. So it cannot run or show a withheld
+// solution, except in playSolution.
+//
 // A student solves a task on one branch. The session asks grade.Limits before each move, and passes each new step to the
 // checks of package grade. So the screen, "walk check" and "grade" follow the same rules.
 package lessons
@@ -208,6 +211,10 @@ func (l *lessonMode) WayBack(m *screen.Model) screen.Action {
 // Start starts the cluster of a lesson, and goes to the position at which the reader has
 // left it.
 func (l *lessonMode) Start(m *screen.Model, lines []string) {
+	user, audience := m.Role().Rights(), l.walk.Lesson.Audience
+	isPublic := user.InClass || l.walk.Presents != nil || l.walk.Lesson.LacksSolutions // else the reader has the lesson's file
+	audience.Withholds = audience.Withholds || user.GetsNoSolutions || l.walk.Lesson.Withholds && isPublic
+	l.walk.ChooseAudience(audience)
 	l.walk.FirstView = m.FirstView()
 	l.supplyKeys(m)
 	m.Begin(lines[0], func(screen.Outcome) { l.begin(m) }, session.OfLesson)
@@ -221,9 +228,7 @@ func (l *lessonMode) begin(m *screen.Model) {
 	if l.atTask && saved.Step < first.Step {
 		l.walk.VisitedTask = first.Step
 	}
-	user := m.Role().Rights()
-	l.walk.HasClass = user.Presents
-	l.walk.Withholds = l.walk.Lesson.Withholds && user.InClass || user.GetsNoSolutions || l.walk.Lesson.LacksSolutions
+	l.walk.HasClass = m.Role().Rights().Presents
 	l.reach(m, first, func() {
 		m.ExplainLessonsVersion()
 		if whyNotFurther != "" {
@@ -277,8 +282,6 @@ func (l *lessonMode) reach(m *screen.Model, p lessonstate.Position, then func())
 			m.ClearStatus()
 			l.reach(m, p, then)
 		}, session.OfLesson)
-	case !reached && l.whyWithheld(m) != "" && w.LeaveOut():
-		l.reach(m, p, then)
 	case !reached:
 		lines := w.Advance()
 		l.runLines(m, lines, nil, func() { l.reach(m, p, then) })
@@ -301,6 +304,9 @@ func (l *lessonMode) arrive(m *screen.Model, p lessonstate.Position) {
 		m.ClearStatus() // the last command can be a check
 	}
 	l.showStepView(m)
+	if closed := w.Lesson.Steps[max(p.Step-1, 0)]; closed.ClosedBy > 0 && p == w.Beginning(p.Step) && !m.Status().Error {
+		m.ShowNote(l.describeClosedSteps(m, closed.ClosedBy-1))
+	}
 	l.noteChangedFile(m)
 	if l.linked == nil {
 		l.saveProgress(m)
@@ -341,7 +347,8 @@ func endsLesson(l *walkthrough.Lesson, line script.Line, err error) bool {
 		return err != nil
 	}
 	isInSolution := func(step int) bool {
-		return slices.ContainsFunc(l.Steps[step].Task.Solution, func(s script.Line) bool { return s.Number == line.Number })
+		_, solution := l.Steps[step].Begins()
+		return slices.ContainsFunc(solution, func(s script.Line) bool { return s.Number == line.Number })
 	}
 	return !l.Violates(violated.Property) && !slices.ContainsFunc(l.Tasks(), isInSolution)
 }

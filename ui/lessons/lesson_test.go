@@ -475,7 +475,7 @@ func TestAFinishedLessonLeadsToTheNextOne(t *testing.T) {
 	fl.WaitFor(next.Title)
 	fl.Press("enter")
 	fl.Stop()
-	if shown := walkOf(probe.Top()).Lesson; shown != next || !p.Of(lesson).Finished {
+	if shown := walkOf(probe.Top()).Lesson.Whole(); shown != next || !p.Of(lesson).Finished {
 		t.Errorf("the screen shows the lesson %v, the progress is %+v; want the lesson %v, and a finished lesson", shown.Name, p.Of(lesson), next.Name)
 	}
 }

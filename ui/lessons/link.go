@@ -33,7 +33,7 @@ func (r *reader) Place(*screen.Model) (string, link.Link) {
 	l, err := linkToLesson(r.walk)
 	switch {
 	case r.walk.Lesson.IsLinked():
-		l.Markdown = r.walk.Lesson.Source()
+		l.Markdown = r.walk.Lesson.Whole().Source()
 	case err != nil:
 		l = link.Link{}
 	}
@@ -48,16 +48,15 @@ func linkToLesson(w *lessonstate.Walk) (link.Link, error) {
 		l.Lesson = w.Lesson.Name
 		return l, nil
 	}
-	l.Markdown, l.Name = w.Lesson.SourceForReaders(), w.Lesson.OrderName()
-	for _, task := range w.Lesson.Tasks() {
-		if w.Lesson.Withholds && w.BuildsOn(task) {
-			return l, say.Errorf("later steps need the withheld solution of step %d; begin the next commands with cluster", task+1)
-		}
+	public := w.Lesson.For(walkthrough.Audience{Withholds: w.Lesson.Withholds})
+	l.Markdown, l.Name = public.Source(), public.OrderName()
+	if at := slices.IndexFunc(public.Steps, func(s walkthrough.Step) bool { return s.ClosedBy > 0 }); at >= 0 { // no reader could open it
+		return l, say.Errorf("later steps need the withheld solution of step %d; begin the next commands with cluster", at)
 	}
 	if len(l.Markdown) > link.MaxText {
 		return l, say.Errorf("the lesson has %d bytes; at most %d are allowed", len(l.Markdown), link.MaxText)
 	}
-	return l, checkLinkedLines(w.Lesson)
+	return l, checkLinkedLines(public)
 }
 
 func (library) OpenLink(m *screen.Model, l link.Link) error {

@@ -207,7 +207,7 @@ func TestALinkHasNoWithheldSolutions(t *testing.T) {
 		t.Error("a file can lack the solutions too")
 	}
 
-	teacher.Press("esc", " ", "Y", " ")
+	teacher.Press("esc", " ", "Y", "y", " ")
 	teacher.Enter("crash 2", "share")
 	teacher.Shows("share: this lesson withholds its solutions")
 }
@@ -232,6 +232,6 @@ func TestAnOldLinkKeepsItsAddressAndItsSolutions(t *testing.T) {
 	if l, _ := link.Parse(strings.TrimPrefix(p.shared(), testPage+"#")); l.Markdown == "" || strings.Contains(l.Markdown, "secret") {
 		t.Errorf("the new link has\n%s", l.Markdown)
 	}
-	p.Press("esc", " ", "Y")
+	p.Press("esc", " ", "Y", "y")
 	p.Shows("campaign 1")
 }

@@ -52,30 +52,41 @@ func (g Guest) Load(s *Stored, shelf *session.Shelf, isCopy bool) Loaded {
 		w.Course = &walkthrough.Course{Lessons: g.Lessons}
 	}
 	l, edit := newLessonMode(w), lessonstate.Compare(s.FindOutline(lesson), lessonstate.OutlineOf(lesson))
-	l.walk.Withholds = lesson.Withholds || g.GetsNoSolutions
 	l.walk.PresenterStep = edit.Position(lessonstate.Position{Step: s.presenterStep()}).Step
-	isUnchanged := sumCommands(lesson) == s.Checksum && edit.KeepsNumbers() && l.walk.Withholds == s.Walk.Withholds
+	l.walk.ChooseAudience(walkthrough.Audience{Withholds: lesson.Withholds || g.GetsNoSolutions, Known: s.listKnown(lesson, edit)})
+	isUnchanged := sumCommands(lesson) == s.Checksum && edit.KeepsNumbers() && l.walk.Lesson.Audience.Withholds == s.Walk.Withholds
 	if s.Restarts || !isUnchanged {
 		return l.loadEdited(s, edit, shelf, say.New("The lesson has changed since your work was saved."))
 	}
-	if l.hasPassedBar(s, edit) {
+	if l.hasPlayedSecret(s, edit) {
 		return l.loadEdited(s, edit, shelf, say.New("This lesson withholds its solutions, so you must first solve its task."))
 	}
 	l.walk.Load(s.Walk)
 	loaded := Loaded{Mode: l}
 	if s.Attempted >= 0 {
-		l.attempted = lesson.Steps[s.Attempted].Task
+		l.attempted = l.walk.Lesson.Steps[s.Attempted].Task
 	}
 	if s.Judged >= 0 {
-		loaded.Task = &lesson.Steps[s.Judged].Task.Task
+		loaded.Task = &l.walk.Lesson.Steps[s.Judged].Task.Task
 	}
 	return loaded
 }
 
-// hasPassedBar reports whether a lesson was opened behind a task that bars the reader, which 0.15.0 has allowed.
-func (l *lessonMode) hasPassedBar(s *Stored, edit lessonstate.Edit) bool {
-	first := edit.Position(lessonstate.Position{Step: s.FirstStep})
-	return l.walk.Withholds && slices.ContainsFunc(l.walk.Lesson.Tasks(), func(task int) bool { return task < first.Step && l.walk.Bars(task) })
+// listKnown returns Audience.Known. A copy of the presenter's lesson up to 0.17.0 has only the solutions that it has played.
+func (s *Stored) listKnown(now *walkthrough.Lesson, edit lessonstate.Edit) []string {
+	a := walkthrough.Audience{Known: s.Walk.Known}
+	if isCopy := s.presenterStep() > 0; isCopy && s.Walk.Withholds {
+		for _, task := range s.Walk.ListPlayed(edit) {
+			a = a.Knowing(now, task)
+		}
+	}
+	return a.Known
+}
+
+// hasPlayedSecret reports whether a stored lesson has played a solution that the reader may not have, which 0.15.0 has allowed.
+func (l *lessonMode) hasPlayedSecret(s *Stored, edit lessonstate.Edit) bool {
+	lesson := l.walk.Lesson
+	return lesson.Audience.Withholds && slices.ContainsFunc(s.Walk.ListPlayed(edit), func(task int) bool { return !lesson.Audience.Knows(lesson, task) })
 }
 
 // FindOutline returns the outline that the lesson had. For a teacher's lesson of 0.13.0, it is a guess if the commands have
@@ -111,24 +122,21 @@ func hasUnknownPast(b session.Branch, all []session.Branch) bool { return findRo
 // loadEdited plans a restart at the reader's step. The attempt goes on if the lesson still has its task.
 func (l *lessonMode) loadEdited(s *Stored, edit lessonstate.Edit, shelf *session.Shelf, why *say.Text) Loaded {
 	w, loaded := l.walk, Loaded{Mode: l, News: []*say.Text{why}}
-	at := edit.Position(lessonstate.Position(s.Walk.Position))
-	if w.Withholds {
-		at = w.Allowed(at)
-	}
+	at := w.Allowed(edit.Position(lessonstate.Position(s.Walk.Position)))
 	w.Carry(s.Walk, edit)
 	l.planRestart(at)
 
 	attempt := s.Walk.Attempt.Branch
 	task, isSame := edit.Same(s.Attempted)
-	isOpen := isSame && (!w.Withholds || w.Allowed(lessonstate.Position{Step: task}).Step == task)
+	isOpen := isSame && w.Lesson.Steps[task].ClosedBy == 0
 	opensOther := at.Step != task && slices.Contains(w.Lesson.Tasks(), at.Step) // that would discard the attempt
 	if isOpen && !opensOther && s.Judged == s.Attempted {
 		l.attempted, loaded.Task = w.Lesson.Steps[task].Task, &w.Lesson.Steps[task].Task.Task
 		w.CarryAttempt(s.Walk)
 	}
 
-	all, isNewlyWithheld := shelf.Branches(), w.Withholds && !s.Walk.Withholds || l.hasPassedBar(s, edit)
-	isShown := func(task int) bool { return w.BuildsOn(task) && !w.Bars(task) }
+	all, isNewlyWithheld := shelf.Branches(), w.Lesson.Audience.Withholds && !s.Walk.Withholds || l.hasPlayedSecret(s, edit)
+	isShown := func(task int) bool { return w.Lesson.Steps[task].ActsAfterSetup() != nil }
 	current := all[slices.IndexFunc(all, func(b session.Branch) bool { return b.Current })].Name
 	hidden := shelf.RestartLesson(command.Settings(w.Lesson.Cluster.Command.Args), func(b session.Branch) bool {
 		if !isNewlyWithheld || isOpen && b.Name == attempt { // each student gets the setup of an open task

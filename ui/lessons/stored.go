@@ -65,7 +65,7 @@ func (s *Stored) presenterStep() int {
 
 // sumCommands returns a checksum of all that gives the places of a walk their meaning.
 func sumCommands(l *walkthrough.Lesson) string {
-	sum := sha256.New()
+	l, sum := l.Whole(), sha256.New()
 	fmt.Fprintln(sum, l.Cluster.Command)
 	for i, s := range l.Steps {
 		fmt.Fprintln(sum, s.HasResult(), screen.FormatLines(s.Lines))

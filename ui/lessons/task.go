@@ -77,6 +77,7 @@ func (l *lessonMode) showAttempt(m *screen.Model, then func(screen.Outcome)) {
 
 // NoteMoves takes over the standing after the reader's commands. If they have decided the task, the cluster pauses.
 func (l *lessonMode) NoteMoves(m *screen.Model) {
+	defer l.walk.OpenSolved()
 	if l.walk.OpenTask() == nil || l.walk.Task() != l.attempted {
 		return
 	}
@@ -165,35 +166,39 @@ func (l *lessonMode) startAgain(m *screen.Model, then func()) {
 	l.reach(m, w.Beginning(w.Step), then)
 }
 
-// askForSolution plays the solution. A student must confirm that first, because the teacher's list notes it.
+// askForSolution plays the solution. It asks first if the solution is withheld, or if the teacher's list notes it.
 func (l *lessonMode) askForSolution(m *screen.Model) {
-	user := m.Role().Rights()
-	if !user.InClass || user.Presents || l.walk.Attempt.Reached || l.walk.Header().SawSolution {
+	var does string
+	switch user := m.Role().Rights(); {
+	case l.walk.Lesson.Withholds && isPresenter(m):
+		does = m.T("show it to everybody")
+	case l.walk.Lesson.Withholds:
+		does = m.T("show it")
+	case user.InClass && !user.Presents && !l.walk.Attempt.Reached && !l.walk.Header().SawSolution:
+		does = m.T("show it: your teacher can see that")
+	default:
 		l.playSolution(m)
 		return
 	}
-	items := []screen.Item{{Key: "y", Does: m.T("show it: your teacher can see that"), Act: l.playSolution}}
 	m.Pause()
-	m.AskBeforeLoss(m.T("show the solution?"), func(*screen.Model) []screen.Item { return items })
+	m.AskBeforeLoss(m.T("show the solution?"), func(*screen.Model) []screen.Item { return []screen.Item{{Key: "y", Does: does, Act: l.playSolution}} })
 }
 
+// playSolution plays a withheld solution as an attempt. That solves the task, which opens the steps that need it.
 func (l *lessonMode) playSolution(m *screen.Model) {
 	m.ClearStatus()
-	if l.walk.Withholds { // it plays as an attempt, so that later steps do not have it in their history
-		l.walk.Header().SawSolution = true
-		l.PlayMoves(m, strings.Join(l.walk.Current().ActsAfterSetup(), "\n"), 0)
+	if w := l.walk; w.Lesson.Audience.Withholds {
+		w.Header().SawSolution = true
+		l.PlayMoves(m, strings.Join(w.Lesson.Whole().Steps[w.Step].ActsAfterSetup(), "\n"), 0)
 		return
 	}
 	l.runStep(m)
 }
 
-// leaveTask goes to the next step that is open to the reader, and does not show the solution.
+// leaveTask goes to the next step that is open to the reader, and does not play the solution.
 func (l *lessonMode) leaveTask(m *screen.Model) {
-	next, hasNext := l.walk.NextCluster(l.walk.Step)
-	if !hasNext || !l.isBarred(m) {
-		next = l.walk.Step + 1
-	}
-	l.turnTo(m, l.walk.Beginning(next))
+	l.NoteMoves(m) // keys can come in one message
+	l.turnTo(m, l.walk.Beginning(l.walk.NextOpen()))
 }
 
 // turnTo is walkTo for a reader who may leave a task. A session has only one attempt, so another task discards its moves.

@@ -64,7 +64,7 @@ func (l *lessonMode) next(m *screen.Model) {
 	case w.Next() == nil:
 		m.ShowNote(m.F("this was the last lesson; %s quits", m.KeyOf(keyaction.Quit)))
 	default:
-		openFrom(m, Walk{Lesson: w.Next(), Course: w.Course, Progress: w.Progress, previous: w.Lesson})
+		openFrom(m, Walk{Lesson: w.Next(), Course: w.Course, Progress: w.Progress, previous: w.Lesson.Whole()})
 	}
 }
 
@@ -105,6 +105,9 @@ func (l *lessonMode) stepItems(m *screen.Model) []screen.Item {
 			sign = "✗ "
 		} else if w.Passed(i) {
 			sign = "✓ "
+		}
+		if _, whyClosed := l.limit(m, w.Beginning(i)); whyClosed != "" {
+			s.Title = "…" // it can give an answer away
 		}
 		items[i] = screen.Item{
 			Does: fmt.Sprintf("%s%2d  %s", sign, i+1, s.Title), Number: fmt.Sprint(i + 1),
@@ -147,7 +150,7 @@ func (l *lessonMode) whyNoNextPage(m *screen.Model) string {
 // guardsSolution reports whether a slip of the remote control must not play the solution. In a class, each student would
 // count as having seen it.
 func (l *lessonMode) guardsSolution(m *screen.Model) bool {
-	return l.walk.Withholds || m.Role().Rights().Presents
+	return l.walk.Lesson.Audience.Withholds || m.Role().Rights().Presents
 }
 
 // passTask goes on from a task that a presenter has not solved. It plays the solution, or else skips it at the second call.
@@ -157,9 +160,12 @@ func (l *lessonMode) passTask(m *screen.Model) {
 		l.playSolution(m)
 	case l.hasWarned:
 		l.leaveTask(m)
-	case l.walk.BuildsOn(l.walk.Step):
+	case l.goesOnFromSolution():
 		l.hasWarned = true
 		m.ShowNote(m.F("the next step builds on the solution; %s again shows it to everybody", m.KeyOf(keyaction.LessonNext)))
+	case l.walk.NextOpen() > l.walk.Step+1:
+		l.hasWarned = true
+		m.ShowNote(m.F("the next steps need the solution: %s shows it; %s again skips them", m.KeyOf(keyaction.LessonSolution), m.KeyOf(keyaction.LessonNext)))
 	default:
 		l.hasWarned = true
 		m.ShowNote(m.F("%s shows the solution to everybody; %s again goes on without it", m.KeyOf(keyaction.LessonSolution), m.KeyOf(keyaction.LessonNext)))

@@ -51,6 +51,7 @@ func (p Picture) ExportLesson(ctx context.Context, l *walkthrough.Lesson, withTe
 	if err := l.Check(ctx); err != nil {
 		return err
 	}
+	l = l.For(walkthrough.Audience{Withholds: l.Withholds && !answers})
 	pictures, results, err := p.drawLesson(l, withText, answers)
 	if err := cmp.Or(err, ctx.Err()); err != nil {
 		return err
@@ -97,7 +98,7 @@ func checkExported(path string, text []byte, link string) error {
 }
 
 // drawLesson returns a picture of the panes after each step, and the result of each step.
-// Without answers, the picture of a question or a task shows its beginning.
+// Without answers, the picture of a question or a task shows its beginning. A closed step has none.
 func (p Picture) drawLesson(l *walkthrough.Lesson, withText, answers bool) (pictures []string, results []lessonstate.Result, err error) {
 	h, err := p.startLesson(l)
 	if err != nil {
@@ -106,20 +107,25 @@ func (p Picture) drawLesson(l *walkthrough.Lesson, withText, answers bool) (pict
 	defer func() { err = errors.Join(err, h.Close()) }()
 	h.HideKeys()
 	lesson := h.Mode()
-	for i := range l.Steps {
-		h.goTo(h.Model, lessonstate.Position{Step: i, Ran: true})
-		if len(h.walk.Done) <= i {
-			return nil, nil, errors.New(h.Status().Note)
+	pictures, results = make([]string, len(l.Steps)), make([]lessonstate.Result, len(l.Steps))
+	for i, s := range l.Steps {
+		if s.ClosedBy > 0 {
+			continue
 		}
-		if asks := l.Steps[i].Task != nil || l.Steps[i].Question != nil; asks && !answers {
+		if s.Task == nil || answers {
+			if h.goTo(h.Model, lessonstate.Position{Step: i, Ran: true}); len(h.walk.Done) <= i {
+				return nil, nil, errors.New(h.Status().Note)
+			}
+			results[i] = h.walk.Done[i]
+		}
+		if asks := s.Task != nil || s.Question != nil; asks && !answers {
 			h.goTo(h.Model, lessonstate.Position{Step: i})
 		}
 		if !withText {
 			h.SwitchTo(withoutText{screen.Lab(), h.walk})
 		}
-		pictures = append(pictures, panesOf(h.Draw(), h.Layout(), withText).SVG(p.look()))
+		pictures[i] = panesOf(h.Draw(), h.Layout(), withText).SVG(p.look())
 		h.SwitchTo(lesson)
-		results = append(results, h.walk.Done[i])
 	}
 	return pictures, results, nil
 }

@@ -88,15 +88,21 @@ func handout(in lang.Language, l *walkthrough.Lesson, pictures []string, right [
 			step.Question, step.Number = s.Question, i+1
 		}
 		switch {
+		case s.ClosedBy > 0 && s.ClosedBy < i:
+			continue
+		case s.ClosedBy > 0: // the first one stands for all
+			note := in.T("The next steps are not on this sheet, because they need the solution of this task.")
+			steps = append(steps, handoutStep{Before: []walkthrough.Block{{Spans: []walkthrough.Span{{Text: note}}}}})
+			continue
 		case s.Task != nil:
 			tasks++
 			step = handoutTask(in, &s, answers)
-			step.Number, step.Picture = tasks, template.HTML(pictures[i])
+			step.Number, step.Picture = l.TaskID(i).Number, template.HTML(pictures[i])
 		case answers:
 			step.After, step.Commands, step.Picture = s.After, s.Acts(), template.HTML(pictures[i])
 		case questions+tasks == 0:
 			step.After, step.Commands, step.Picture = s.After, listShownCommands(&s), template.HTML(pictures[i])
-		case s.Question == nil && questions == l.Questions():
+		case s.Question == nil && !slices.ContainsFunc(l.Steps[i:], hasQuestion):
 			continue
 		case s.Question == nil:
 			step.After = s.After
@@ -119,6 +125,8 @@ func handout(in lang.Language, l *walkthrough.Lesson, pictures []string, right [
 	return []byte(say.Printable(page.String())), err
 }
 
+func hasQuestion(s walkthrough.Step) bool { return s.Question != nil }
+
 // listShownCommands returns the commands that the screen lists with the text of a step.
 func listShownCommands(s *walkthrough.Step) []string {
 	if !s.ShowsCommands() {
@@ -129,8 +137,7 @@ func listShownCommands(s *walkthrough.Step) []string {
 
 // asksAfresh reports whether a step has a question about a new cluster, and no text that could speak of an earlier one.
 func asksAfresh(s *walkthrough.Step) bool {
-	startsCluster := len(s.Lines) > 0 && s.Lines[0].Command.StartsCluster()
-	return s.Question != nil && startsCluster && len(s.Before) == 0
+	return s.Question != nil && s.StartsCluster() && len(s.Before) == 0
 }
 
 // handoutTask returns a step with a task, without its number and its picture.

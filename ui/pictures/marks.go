@@ -107,7 +107,7 @@ func (h *headlessLesson) findUnlikeItems() (warnings []error) {
 // errorAt adds the line of a mark's link to an error. If the step has the link twice, the text about the result has the last.
 func (h *headlessLesson) errorAt(m walkthrough.Mark, err error) error {
 	w := h.walk
-	lines, found := strings.Split(w.Lesson.Source(), "\n"), w.Current().Line
+	lines, found := strings.Split(w.Lesson.Whole().Source(), "\n"), w.Current().Line
 	if next := w.Step + 1; next < len(w.Lesson.Steps) {
 		lines = lines[:w.Lesson.Steps[next].Line-1]
 	}

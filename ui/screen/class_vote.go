@@ -11,28 +11,39 @@ import (
 	"raftviz/walkthrough"
 )
 
-// This file has the screen of a student while their class votes. It takes a vote through any box, and it refuses each key and
+// This file has the screen of a student while their class votes, or at a question of their homework. It takes a vote through any box, and it refuses each key and
 // line that is not known to give no hint. So a new key or command is refused too.
 
 // IsIn reports whether the vote is on a question of this lesson, in any language.
 func (v Vote) IsIn(l *walkthrough.Lesson) bool { return v.Lesson != nil && v.Lesson.Key() == l.Key() }
 
-// AwaitsVote reports whether the screen shows the question on which the user's class votes now.
+// IsHomework reports whether a lesson is one of Homework, in any language.
+func (r Rights) IsHomework(l *walkthrough.Lesson) bool {
+	return slices.ContainsFunc(r.Homework, func(homework *walkthrough.Lesson) bool { return homework.Key() == l.Key() })
+}
+
+// AwaitsVote reports whether the screen shows the question on which the user's class votes now, or an open one of their homework.
 func (m *Model) AwaitsVote() bool {
 	w := m.mode.Lesson()
 	if w == nil || w.OpenQuestion() == nil {
 		return false
 	}
-	vote := m.role.Rights().OpenVote
-	return vote.IsIn(w.Lesson) && vote.Step == w.Step
+	user := m.role.Rights()
+	if user.IsHomework(w.Lesson) {
+		return !w.Passed(w.Step)
+	}
+	return user.OpenVote.IsIn(w.Lesson) && user.OpenVote.Step == w.Step
 }
 
 // whyVoting returns why the screen gives no details now, "" if it does.
 func whyVoting(m *Model) string {
-	if m.AwaitsVote() {
-		return m.T("the class is voting; try it after the answer")
+	switch {
+	case !m.AwaitsVote():
+		return ""
+	case m.role.Rights().OpenVote.Lesson == nil:
+		return m.T("answer the question first; try it after its result")
 	}
-	return ""
+	return m.T("the class is voting; try it after the answer")
 }
 
 // hintlessActions only choose what the views draw, or leave the screen. The views hide their own conclusions.

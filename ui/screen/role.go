@@ -63,6 +63,8 @@ type Rights struct {
 	GetsNoSolutions bool
 	// OpenVote is the question whose answer the user may not see yet. It is zero for none.
 	OpenVote Vote
+	// Homework has the lessons whose questions stay open until the user has seen their results.
+	Homework []*walkthrough.Lesson
 	// AllowedInClass is that of lessonstate.Walk. It is nil unless the user follows a presenter.
 	AllowedInClass func(w *lessonstate.Walk, p lessonstate.Position) (allowed lessonstate.Position, question int)
 	// LacksVotes reports whether students are connected, and none has voted on the open question. Only a presenter has it.

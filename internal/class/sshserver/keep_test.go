@@ -46,6 +46,17 @@ func openWith(t *testing.T, s *Server, user, code string) *client {
 	return c
 }
 
+func TestTheServerStartsAfterItsPrivateKeyIsDeleted(t *testing.T) {
+	dir := t.TempDir()
+	_, stop := serveKept(t, dir, Options{}, true)
+	stop()
+	if err := os.Remove(filepath.Join(dir, "key")); err != nil {
+		t.Fatal(err)
+	}
+	s, _ := serveKept(t, dir, Options{}, true)
+	openWith(t, s, "anna", "")
+}
+
 // The tests of this file are not parallel, so that no other test takes the port between two servers.
 
 func TestAUserComesBackAfterARestartOrLearnsThatTheirPlaceIsGone(t *testing.T) {
@@ -154,14 +165,14 @@ func TestReleasedClassIsFoundAndLetsItsStudentsIn(t *testing.T) {
 			text, _ := os.ReadFile(filepath.Join(folder, "..", "..", name))
 			return strings.Split(string(text), "\n")
 		}
-		if a := read("arguments.txt"); nameFolder(a[0], a[1], "", a[2]) != filepath.Base(folder) {
+		if a := read("arguments.txt"); nameFolder("", class.Start{Lesson: a[0], Address: a[1], HandIn: a[2]}) != filepath.Base(folder) {
 			t.Errorf("the same command does not find %s", folder)
 		}
 		dir := t.TempDir()
 		first, stop := serveKept(t, dir, Options{}, false)
 		stop()
 		address := first.Addr().String()
-		own := filepath.Join(dir, "classes", nameFolder("", address, "", ""))
+		own := nameFolder(filepath.Join(dir, "classes"), class.Start{Address: address})
 		if err := cmp.Or(os.RemoveAll(own), os.CopyFS(own, os.DirFS(folder))); err != nil {
 			t.Fatal(err)
 		}

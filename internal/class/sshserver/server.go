@@ -147,6 +147,7 @@ func New(o Options) (*Server, error) {
 // loadHostKey reads the key of the server. It creates a missing one.
 func (s *Server) loadHostKey() error {
 	if _, err := os.Stat(s.HostKey); os.IsNotExist(err) {
+		_ = os.Remove(s.HostKey + ".pub") // keygen replaces no file, and this one is of no use without the private key
 		if _, err := keygen.New(s.HostKey, keygen.WithKeyType(keygen.Ed25519), keygen.WithWrite()); err != nil {
 			return err
 		}

@@ -3,64 +3,86 @@ package lessonstate
 import (
 	"maps"
 	"slices"
+
+	"raftviz/walkthrough"
 )
 
-// This file has the bars that keep a withheld solution, and the answer to a question of the class, from a student.
+// This file says which steps are open to the reader: a withheld solution and an open question close the later ones.
 
-// Allowed returns p, or else the task at which a reader without solutions must stop on their way to p.
+// ChooseAudience gives the walk the lesson that an audience may have. The reader belongs to it, so their solved tasks are known.
+func (w *Walk) ChooseAudience(a walkthrough.Audience) {
+	w.Lesson = w.Lesson.For(w.addSolved(a))
+	w.terms, w.aboutReady = w.Lesson.FirstTerms(), map[int]bool{}
+	for _, step := range w.Lesson.Tasks() {
+		w.aboutReady[step] = isAboutReady(w.Lesson.Steps[step].Task)
+	}
+}
+
+// OpenSolved opens the steps that need a task which the reader has solved since the last call.
+func (w *Walk) OpenSolved() {
+	if a := w.addSolved(w.Lesson.Audience); len(a.Known) > len(w.Lesson.Audience.Known) {
+		w.ChooseAudience(a)
+	}
+}
+
+// addSolved adds the reader's solved tasks to an audience. A presenter adds only the shown one, because they can reload an edited
+// lesson, whose steps have other numbers than their progress.
+func (w *Walk) addSolved(a walkthrough.Audience) walkthrough.Audience {
+	if !a.Withholds {
+		return a
+	}
+	for _, task := range w.Lesson.Whole().Tasks() {
+		isSolvedNow := task == w.Step && w.OpenTask() != nil && w.Attempt.Reached
+		if isSolvedNow || w.Presents == nil && w.Passed(task) {
+			a = a.Knowing(w.Lesson, task)
+		}
+	}
+	return a
+}
+
+// Allowed returns p, or else the task whose withheld solution p needs.
 func (w *Walk) Allowed(p Position) Position {
-	for _, task := range w.Lesson.Tasks() {
-		next, hasNext := w.NextCluster(task)
-		if task == p.Step || task < p.Step && w.Bars(task) && (!hasNext || p.Step < next) {
-			return Position{Step: task}
-		}
+	if p.Step == len(w.Lesson.Steps) || !w.Lesson.Audience.Withholds {
+		return p
 	}
-	return p
+	s := &w.Lesson.Steps[p.Step]
+	if s.ClosedBy > 0 {
+		return Position{Step: s.ClosedBy - 1}
+	}
+	return Position{p.Step, p.Ran && s.Task == nil}
 }
 
-// Bars reports whether the steps after a task would show its solution to a reader who has not solved it.
-func (w *Walk) Bars(task int) bool {
-	return w.PresenterStep <= task && !w.Passed(task) && w.BuildsOn(task)
+// NextOpen returns the first step after the shown one that is not closed. That can be the end.
+func (w *Walk) NextOpen() int {
+	step := w.Step + 1
+	for step < len(w.Lesson.Steps) && w.Lesson.Steps[step].ClosedBy > 0 {
+		step++
+	}
+	return step
 }
 
-// NextCluster returns the first step after a task that starts a cluster. No solution before it is in its history.
-func (w *Walk) NextCluster(task int) (step int, ok bool) {
-	for step = task + 1; step < len(w.Lesson.Steps); step++ {
-		if lines := w.Lesson.Steps[step].Lines; len(lines) > 0 && lines[0].Command.StartsCluster() {
-			return step, true
-		}
-	}
-	return 0, false
-}
-
-// LeaveOut replaces Advance at a task that bars the reader: the positions up to the next cluster count as reached, without their
-// commands. It reports whether the lesson was at such a task.
-func (w *Walk) LeaveOut() bool {
-	task := w.latest.Step
-	if w.latest.Ran || !slices.Contains(w.Lesson.Tasks(), task) || !w.Bars(task) {
-		return false
-	}
-	next, ok := w.NextCluster(task)
-	for here := w.places[w.latest]; ok && w.After(w.latest).Step < next; {
-		w.latest = w.After(w.latest)
-		if w.places[w.latest] = here; w.latest.Ran {
-			w.Done = append(w.Done, Result{barredBy: task + 1})
-		}
-	}
-	return ok
-}
-
-// CatchUp takes LeaveOut back if it has left out p, so that the commands after the task run now.
+// CatchUp makes the commands of p run if the lesson has passed it while it was closed.
 func (w *Walk) CatchUp(p Position) {
 	if p.Step >= len(w.Done) {
 		return
 	}
-	task := Position{Step: w.Done[p.Step].barredBy - 1}
+	task := Position{Step: w.Done[p.Step].closedBy - 1}
 	if task.Step < 0 || p == task {
 		return
 	}
 	w.latest, w.Done = task, slices.Clone(w.Done[:task.Step])
 	maps.DeleteFunc(w.places, func(at Position, _ Location) bool { return at.Step >= task.Step && at != task })
+}
+
+// FirstUnseenQuestion returns the first step with a question whose result the reader has not seen, -1 for none.
+func (w *Walk) FirstUnseenQuestion() int {
+	seen := w.Progress.Of(w.Lesson).Seen
+	for step, s := range w.Lesson.Steps {
+		if s.Question != nil && !slices.Contains(seen, step) {
+			return step
+		}
+	}
+	return -1
 }
 
 // AllowedInClass returns p, or else the furthest position that has no answer which the presenter has yet to show. question is
@@ -73,7 +95,7 @@ func (w *Walk) AllowedInClass(p Position, presenterStep int, isAnswered func(ste
 		case step <= presenterStep:
 			return Position{Step: step}, step
 		default:
-			return Position{step - 1, w.Lesson.Steps[step-1].Task == nil}, step
+			return w.Allowed(Position{step - 1, w.Lesson.Steps[step-1].Task == nil}), step
 		}
 	}
 	return p, 0

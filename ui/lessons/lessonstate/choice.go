@@ -89,5 +89,5 @@ func (w *Walk) questionAt(step int) *walkthrough.Question {
 	if step < 0 || step >= len(w.Lesson.Steps) {
 		return nil
 	}
-	return w.Lesson.Steps[step].Question
+	return w.Lesson.Whole().Steps[step].Question
 }

@@ -15,6 +15,8 @@ type Edit struct {
 	before, now Outline
 	// steps has the step of now for each step of before that the lesson still has.
 	steps map[int]int
+	// exists is set if the outlines differ in any way.
+	exists bool
 }
 
 // stepKeys identify a step, the most reliable first. "" identifies none.
@@ -30,7 +32,11 @@ func Compare(before, now Outline) Edit {
 	if before == nil {
 		before = now
 	}
-	e, isTaken := Edit{before.withCorrections(), now.withCorrections(), map[int]int{}}, map[int]bool{}
+	e, isTaken := Edit{before: before.withCorrections(), now: now.withCorrections(), steps: map[int]int{}}, map[int]bool{}
+	e.exists = !slices.EqualFunc(e.before, e.now, func(a, b outlineStep) bool {
+		a.Plain, b.Plain = nil, nil // an older outline lacks it
+		return reflect.DeepEqual(a, b)
+	})
 	for _, key := range stepKeys {
 		for from, old := range e.before {
 			for to, s := range e.now {
@@ -40,11 +46,14 @@ func Compare(before, now Outline) Edit {
 			}
 		}
 	}
+	for from, to := range e.steps {
+		e.before[from] = e.before[from].withWordingOf(e.now[to])
+	}
 	return e
 }
 
 // Exists reports whether the outlines differ in any way.
-func (e Edit) Exists() bool { return !reflect.DeepEqual(e.before, e.now) }
+func (e Edit) Exists() bool { return e.exists }
 
 // KeepsNumbers reports whether each number of a step or of an option still means the same.
 func (e Edit) KeepsNumbers() bool {
@@ -77,18 +86,14 @@ func (e Edit) Same(step int) (now int, ok bool) {
 	return now, a.Task == b.Task && a.Question == b.Question && a.Several == b.Several
 }
 
-// Lost returns the earlier titles of the steps whose question or task is gone or has changed.
-func (e Edit) Lost() (questions, tasks []string) {
+// LostTasks returns the earlier titles of the steps whose task is gone or has changed.
+func (e Edit) LostTasks() (titles []string) {
 	for step, old := range e.before {
-		switch _, isSame := e.Same(step); {
-		case isSame || old.Task == unknownTask:
-		case old.Question != "":
-			questions = append(questions, old.Title)
-		case old.Task != "":
-			tasks = append(tasks, old.Title)
+		if _, isSame := e.Same(step); !isSame && old.Task != "" && old.Task != unknownTask {
+			titles = append(titles, old.Title)
 		}
 	}
-	return questions, tasks
+	return titles
 }
 
 // Option returns the number of an option today. Both count from 1. ok is false if its question has changed.

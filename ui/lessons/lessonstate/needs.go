@@ -34,7 +34,7 @@ func addWithNeeds(names map[string]bool, c *walkthrough.Course, l *walkthrough.L
 
 // findMissing returns what the reader must take before l, when they have reached the end of their lesson.
 func (w *Walk) findMissing(l *walkthrough.Lesson) []*walkthrough.Lesson {
-	return FindMissing(w.Course, l, w.Progress, w.Lesson)
+	return FindMissing(w.Course, l, w.Progress, w.Lesson.Whole())
 }
 
 // findNeedsOfNext returns the names of the lessons that the reader must take before the next one. It is not known what

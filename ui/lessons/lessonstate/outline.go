@@ -11,7 +11,6 @@ import (
 	"sync"
 
 	"raftviz/cluster/command"
-	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
 	"raftviz/walkthrough"
 )
@@ -27,11 +26,13 @@ type outlineStep struct {
 	Number int `json:"number"`
 	// Commands is a checksum of the step's own commands.
 	Commands string `json:"commands"`
-	// Task has the checksums of a TaskID. Question is a checksum of the commands, and of the options in any order. Each is "" for none.
+	// Task is the result of walkthrough.TaskKey. Question is a checksum of the commands, and of the options in any order. Each is "" for none.
 	Task     string `json:"task,omitempty"`
 	Question string `json:"question,omitempty"`
 	// Options are in the order of the screen.
 	Options []outlineOption `json:"options,omitempty"`
+	// Plain has an element for each of Options, unless these have conditions. It is missing up to 0.17.0.
+	Plain []plainOption `json:"plain,omitempty"`
 	// Several is that of the question. It is missing up to 0.14.0.
 	Several bool `json:"several,omitempty"`
 }
@@ -42,11 +43,15 @@ type outlineOption struct {
 	Text string `json:"text"`
 }
 
+// plainOption has the fields of an option without a condition by which it is found after it has a new text.
+type plainOption struct {
+	Place     int  `json:"place"`
+	IsChecked bool `json:"isChecked,omitempty"`
+}
+
 func checksum(values ...any) string {
 	return fmt.Sprintf("%08x", crc32.ChecksumIEEE(fmt.Appendf(nil, "%q", values)))
 }
-
-func nameTask(id grade.TaskID) string { return id.Setup + "-" + id.Goal }
 
 func joinSpans(spans []walkthrough.Span) string {
 	return strings.Join(strings.Fields(walkthrough.Block{Spans: spans}.String()), " ")
@@ -54,7 +59,7 @@ func joinSpans(spans []walkthrough.Span) string {
 
 // OutlineOf returns the outline of a lesson. A lesson of the course has the same one in all languages.
 func OutlineOf(l *walkthrough.Lesson) (o Outline) {
-	if IsOfCourse(l) {
+	if l = l.Whole(); IsOfCourse(l) {
 		l = cmp.Or(walkthrough.OwnLesson("en", l.Name), l)
 	}
 	acts := []string{l.Cluster.Command.String()}
@@ -70,11 +75,14 @@ func OutlineOf(l *walkthrough.Lesson) (o Outline) {
 		}
 		step := outlineStep{Title: strings.Join(strings.Fields(s.Title), " "), Number: l.StoredNumber(i), Commands: checksum(s.Acts())}
 		if s.Task != nil {
-			step.Task = nameTask(l.TaskID(i))
+			step.Task = walkthrough.TaskKey(l.TaskID(i))
 		}
 		if s.Question != nil {
 			step.Question, step.Options = outlineQuestion(s.Question, acts)
 			step.Several = s.Question.Several
+			if s.Question.Options[0].Right == "" {
+				step.Plain = say.Each(s.Question.Options, func(o walkthrough.Option) plainOption { return plainOption{o.Place, o.IsChecked} })
+			}
 		}
 		o = append(o, step)
 	}

@@ -2,6 +2,7 @@ package lessonstate
 
 import (
 	"encoding/json"
+	"strings"
 	"testing"
 
 	"raftviz/walkthrough"
@@ -56,18 +57,36 @@ func TestAVoteOnTheReleasedQuestionAboutALeaderThatSendsFirstStillCounts(t *test
 	}
 }
 
-func TestAQuestionWithoutConditionsChangesWithItsText(t *testing.T) {
+func TestAQuestionWithoutConditionsIsFoundAfterANewWording(t *testing.T) {
 	t.Parallel()
-	ask := func(text string) Outline {
-		lesson, err := walkthrough.Parse("a.md", "+++\ntitle = 'A'\nlang = 'en'\nminutes = 1\n+++\n## A\n~~~question\n"+text+"\n- [x] yes\n- [ ] no\n~~~\n")
+	ask := func(edits ...string) Outline {
+		const text = "+++\ntitle = 'A'\nlang = 'en'\nminutes = 1\n+++\n## Safety\n~~~question\nIs it safe?\n- [x] yes\n- [ ] no\n~~~\n"
+		lesson, err := walkthrough.Parse("a.md", strings.NewReplacer(edits...).Replace(text))
 		if err != nil {
 			t.Fatal(err)
 		}
 		return OutlineOf(lesson)
 	}
-	for text, want := range map[string]bool{"Is it\nsafe?": true, "Is it lost?": false} {
-		if _, isSame := Compare(ask("Is it safe?"), ask(text)).Same(0); isSame != want {
-			t.Errorf("%q is the same question: %v", text, isSame)
+	released := ask()
+	released[0].Plain = nil
+	for _, tt := range []struct {
+		edits                  []string
+		isSame, isSameReleased bool
+	}{
+		{[]string{"it safe", "it\nsafe", "Safety", "Other"}, true, true},
+		{[]string{"it safe", "that safe"}, true, true},
+		{[]string{"yes", "certainly"}, true, true},
+		{[]string{"yes", "certainly", "] no", "] never"}, true, false},
+		{[]string{"safe?", "lost?", "Safety", "Loss"}, false, false},
+		{[]string{"] yes", "] yes :: true", "] no", "] no :: false", "~~~\n", "~~~\n~~~raft\nsettle\n~~~\n"}, false, false},
+	} {
+		_, isSame := Compare(ask(), ask(tt.edits...)).Same(0)
+		_, isSameReleased := Compare(released, ask(tt.edits...)).Same(0)
+		if isSame != tt.isSame || isSameReleased != tt.isSameReleased {
+			t.Errorf("after %q, it is the same question: %v, and with an outline of 0.17.0: %v", tt.edits, isSame, isSameReleased)
 		}
+	}
+	if Compare(released, ask()).Exists() {
+		t.Error("an outline of 0.17.0 looks like an edit")
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftviz/cluster/session"
+	"raftviz/walkthrough"
 )
 
 // This file continues a stored walk whose places are of no use, so that the lesson must run its commands again.
@@ -16,7 +17,7 @@ func (w *Walk) Carry(s Stored, e Edit) {
 		}
 	}
 	for step, stored := range s.Headers {
-		if now, ok := e.Same(step); ok && w.Lesson.Steps[now].Task != nil {
+		if now, ok := e.Same(step); ok && w.Lesson.Whole().Steps[now].Task != nil {
 			header := stored.Load()
 			header.Task = w.Lesson.TaskID(now)
 			w.headers[now] = &header
@@ -55,7 +56,7 @@ func (s Stored) GuessOutline(steps int) Outline {
 	for i := range o {
 		o[i] = outlineStep{Number: i, Task: unknownTask}
 		if header, ok := s.Headers[i]; ok {
-			o[i].Title, o[i].Task = header.Task.Title, nameTask(header.Load().Task)
+			o[i].Title, o[i].Task = header.Task.Title, walkthrough.TaskKey(header.Load().Task)
 		}
 	}
 	return o
@@ -77,6 +78,20 @@ func (o Outline) WithGuess(other Outline) Outline {
 
 // unknownTask stands in a guessed outline for a step that may have had a task.
 const unknownTask = "?"
+
+// ListPlayed returns today's steps of the tasks whose solution the stored lesson has played.
+func (s Stored) ListPlayed(e Edit) (tasks []int) {
+	places := s.loadPlaces()
+	for step, old := range e.before {
+		from, hasSetup := places[Position{step, false}]
+		to, hasRun := places[Position{step, true}]
+		hasPlayed := old.Task != "" && hasSetup && hasRun && from != to
+		if now, isSame := e.Same(step); hasPlayed && isSame {
+			tasks = append(tasks, now)
+		}
+	}
+	return tasks
+}
 
 // HasSolution reports whether the stored lesson has played a solution in the history of a branch. It leaves out the tasks
 // that the lesson still has, if isShown is true for their step of today.

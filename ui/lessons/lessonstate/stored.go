@@ -19,6 +19,8 @@ type Stored struct {
 	VisitedTask int                        `json:"visitedTask"`
 	Withholds   bool                       `json:"withholds"`
 	Running     bool                       `json:"running"`
+	// Known is that of the Audience. It is missing up to 0.17.0.
+	Known []string `json:"known,omitempty"`
 }
 
 // StoredPosition is a Position in a file.
@@ -36,7 +38,7 @@ type storedPlace struct {
 type storedResult struct {
 	Right    int      `json:"Right"`
 	Outputs  []string `json:"Outputs"`
-	BarredBy int      `json:"BarredBy,omitempty"`
+	ClosedBy int      `json:"BarredBy,omitempty"`
 }
 
 // storedAttempt is a frame.Attempt.
@@ -77,16 +79,21 @@ func (a storedAttempt) load() frame.Attempt {
 func (w *Walk) Store() Stored {
 	s := Stored{
 		Position: StoredPosition(w.Position), Latest: StoredPosition(w.latest), Answers: map[int]int{}, Attempt: storeAttempt(w.Attempt),
-		Headers: map[int]grade.StoredHeader{}, VisitedTask: w.VisitedTask, Withholds: w.Withholds, Running: w.Running,
+		Headers: map[int]grade.StoredHeader{}, VisitedTask: w.VisitedTask, Running: w.Running,
+		Withholds: w.Lesson.Audience.Withholds, Known: w.Lesson.Audience.Known,
 	}
 	for step, answer := range w.Answers {
 		s.Answers[step] = answer.Number(w.questionAt(step)) + 1
 	}
 	for step, r := range w.Done {
-		s.Done = append(s.Done, storedResult{r.Right.Number(w.questionAt(step)), r.Outputs, r.barredBy})
+		s.Done = append(s.Done, storedResult{r.Right.Number(w.questionAt(step)), r.Outputs, r.closedBy})
 	}
-	for p := (Position{-1, true}); len(s.Places) < len(w.places); p = w.After(p) {
-		s.Places = append(s.Places, storedPlace{StoredPosition(p), w.places[p].Branch, w.places[p].At})
+	for step := -1; step <= w.latest.Step; step++ {
+		for _, p := range []Position{{step, false}, {step, true}} {
+			if l, isReached := w.places[p]; isReached {
+				s.Places = append(s.Places, storedPlace{StoredPosition(p), l.Branch, l.At})
+			}
+		}
 	}
 	for step, header := range w.headers {
 		s.Headers[step] = grade.StoreHeader(*header)
@@ -98,9 +105,9 @@ func (w *Walk) Store() Stored {
 func (w *Walk) Load(s Stored) {
 	w.Position, w.latest, w.Attempt = Position(s.Position), Position(s.Latest), s.Attempt.load()
 	for step, r := range s.Done {
-		w.Done = append(w.Done, Result{ChoiceOfNumber(w.questionAt(step), r.Right), r.Outputs, r.BarredBy})
+		w.Done = append(w.Done, Result{ChoiceOfNumber(w.questionAt(step), r.Right), r.Outputs, r.ClosedBy})
 	}
-	w.VisitedTask, w.Withholds, w.Running = s.VisitedTask, s.Withholds, s.Running
+	w.VisitedTask, w.Running = s.VisitedTask, s.Running
 	for step, answer := range s.Answers {
 		w.Answers[step] = ChoiceOfNumber(w.questionAt(step), answer-1)
 	}

@@ -30,7 +30,7 @@ func (w *Walk) OpenTask() *walkthrough.Task {
 
 // Passed reports whether the reader has ever seen the result of a step, or has solved its task.
 func (w *Walk) Passed(step int) bool {
-	if w.Lesson.Steps[step].Task != nil {
+	if w.Lesson.Whole().Steps[step].Task != nil {
 		return w.Progress.Of(w.Lesson).Moves(step) > 0
 	}
 	return slices.Contains(w.seenSteps(), step)
@@ -40,8 +40,8 @@ func (w *Walk) Passed(step int) bool {
 // of a solution counts too.
 func (w *Walk) SolutionsBefore(l Location, branches []session.Branch) (tasks []int) {
 	for _, task := range w.Lesson.Tasks() {
-		from, to := w.places[Position{task, false}], w.places[Position{task, true}]
-		if lastShared(l, to.Branch, branches) > from.At { // only the lesson adds steps to its branch
+		from, hasSetup := w.places[Position{task, false}]
+		if hasSetup && lastShared(l, w.places[Position{task, true}].Branch, branches) > from.At { // only the lesson adds steps to its branch
 			tasks = append(tasks, task)
 		}
 	}
@@ -60,19 +60,6 @@ func lastShared(l Location, branch string, branches []session.Branch) int {
 		l = Location{b.Parent, min(l.At, b.Fork)}
 	}
 	return 0
-}
-
-// BuildsOn reports whether later steps need the cluster after the solution of a step's task.
-func (w *Walk) BuildsOn(task int) bool {
-	for _, s := range w.Lesson.Steps[task+1:] {
-		if len(s.Lines) > 0 {
-			return !s.Lines[0].Command.StartsCluster()
-		}
-		if s.Question != nil {
-			return true
-		}
-	}
-	return false
 }
 
 // Header returns the header for a file with the reader's work on the shown task, nil if the step has none. It keeps the

@@ -71,5 +71,5 @@ func TestOnlyCommandsOrAQuestionBuildOnASolution(t *testing.T) {
 	t.Parallel()
 	w := begun(t)
 	w.Lesson.Steps[question].Lines = nil
-	equal(t, "true true false false", w.BuildsOn(text), w.BuildsOn(neededTask), w.BuildsOn(lastTask), w.BuildsOn(newCluster))
+	equal(t, "true true false false", w.Lesson.BuildsOn(text), w.Lesson.BuildsOn(neededTask), w.Lesson.BuildsOn(lastTask), w.Lesson.BuildsOn(newCluster))
 }

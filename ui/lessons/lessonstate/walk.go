@@ -17,6 +17,7 @@ import (
 // Walk is the state of a lesson. The commands of a step run only once. When the reader goes back
 // and forth later, the screen shows the steps of the cluster that these commands have made.
 type Walk struct {
+	// Lesson is a result of Lesson.For. ChooseAudience and OpenSolved replace it.
 	Lesson   *walkthrough.Lesson
 	Progress *walkthrough.Progress
 	// Course and Presents can be nil.
@@ -60,9 +61,7 @@ type Walk struct {
 	// VisitedTask is the step of a task to which the reader has jumped without reading the steps before it, 0 for none.
 	// After such a jump, the progress records solved tasks, but no steps as read.
 	VisitedTask int
-	// Withholds is set if no history may contain a solution that later steps do not build on.
-	Withholds bool
-	// PresenterStep is the step at which a presenter's lesson was copied, and else 0. They have passed the tasks before it.
+	// PresenterStep is the step at which a presenter's lesson was copied, and else 0.
 	PresenterStep int
 	// HidesText is that of frame.Lesson.
 	HidesText bool
@@ -103,20 +102,15 @@ type Result struct {
 	Right Choice
 	// Outputs are the outputs of its commands.
 	Outputs []string
-	// barredBy is the step, from 1, of the task because of which LeaveOut has run no commands. It is 0 if they have run.
-	barredBy int
+	// closedBy is that of the step when the lesson has passed it.
+	closedBy int
 }
 
 // New returns a lesson that has not begun. Begin or Follow must be called next.
 func New(l *walkthrough.Lesson, p *walkthrough.Progress, c *walkthrough.Course, presents *walkthrough.Presentation) *Walk {
-	aboutReady := map[int]bool{}
-	for _, step := range l.Tasks() {
-		aboutReady[step] = isAboutReady(l.Steps[step].Task)
-	}
-	return &Walk{
-		Lesson: l, Progress: p, Course: c, Presents: presents, Running: true,
-		Answers: map[int]Choice{}, headers: map[int]*grade.Header{}, terms: l.FirstTerms(), aboutReady: aboutReady,
-	}
+	w := &Walk{Lesson: l, Progress: p, Course: c, Presents: presents, Running: true, Answers: map[int]Choice{}, headers: map[int]*grade.Header{}}
+	w.ChooseAudience(l.Audience)
+	return w
 }
 
 // Begin notes where the cluster is before the first step.
@@ -202,7 +196,7 @@ func (w *Walk) Reached(here Location, v *view.View, outputs []string) (err error
 			right, err = -1, &script.Error{Name: w.Lesson.File, Line: q.Line, Err: err}
 		}
 	}
-	w.Done = append(w.Done, Result{Right: ChoiceOfNumber(w.Question(), right), Outputs: outputs})
+	w.Done = append(w.Done, Result{Right: ChoiceOfNumber(w.Question(), right), Outputs: outputs, closedBy: w.Current().ClosedBy})
 	return err
 }
 
@@ -237,7 +231,7 @@ func (w *Walk) After(p Position) Position {
 	return w.Beginning(p.Step + 1)
 }
 
-// Before returns the previous position. ok is false at the first one. It leaves out the solution of a task.
+// Before returns the previous position. ok is false at the first one. It leaves out closed steps, and the solution of a task.
 func (w *Walk) Before() (before Position, ok bool) {
 	if b := w.Beginning(w.Step); w.Ran && b != w.Position {
 		return b, true
@@ -245,7 +239,7 @@ func (w *Walk) Before() (before Position, ok bool) {
 	if w.Step == 0 {
 		return before, false
 	}
-	return Position{w.Step - 1, w.Lesson.Steps[w.Step-1].Task == nil}, true
+	return w.Allowed(Position{w.Step - 1, w.Lesson.Steps[w.Step-1].Task == nil}), true
 }
 
 // lines returns the commands that lead to a position from the one before it.
@@ -256,9 +250,6 @@ func (w *Walk) lines(p Position) []script.Line {
 	setup, rest := w.Lesson.Steps[p.Step].Begins()
 	if !p.Ran || !w.Lesson.Steps[p.Step].HasResult() {
 		return setup
-	}
-	if w.Withholds && w.Lesson.Steps[p.Step].Task != nil && !w.BuildsOn(p.Step) {
-		return nil
 	}
 	return rest
 }
@@ -295,7 +286,7 @@ func (w *Walk) Save() error {
 	end := w.Current() == nil
 	r := walkthrough.Reached{Step: min(w.Step, len(w.Lesson.Steps)-1), Done: w.Ran || end, Finished: end, Chosen: map[string]string{}}
 	for step, answer := range w.Answers {
-		r.Chosen[strconv.Itoa(step)] = w.Lesson.Steps[step].Question.ChoiceID(answer.Number(w.questionAt(step)))
+		r.Chosen[strconv.Itoa(step)] = w.questionAt(step).ChoiceID(answer.Number(w.questionAt(step)))
 	}
 	r.Right, _ = w.Sheet().Count()
 	if w.Step < w.VisitedTask {
@@ -341,7 +332,7 @@ func (w *Walk) Resume(again bool) Position {
 // RestoreAnswers takes over the answers of the progress. It ignores those that no longer fit the text of the lesson.
 func (w *Walk) RestoreAnswers() {
 	r := w.Progress.Of(w.Lesson)
-	for i, s := range w.Lesson.Steps {
+	for i, s := range w.Lesson.Whole().Steps {
 		if s.Question == nil {
 			continue
 		}

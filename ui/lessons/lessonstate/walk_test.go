@@ -72,7 +72,7 @@ func TestEachPositionHasItsCommands(t *testing.T) {
 	w := begun(t)
 	equal(t, "|settle|campaign settle||put settle||crash put settle|cluster|settle|", strings.Join(goTo(t, w, Position{end, false}), "|"))
 	w = begun(t)
-	w.Withholds = true
+	w.ChooseAudience(walkthrough.Audience{Withholds: true}.Knowing(w.Lesson, neededTask))
 	equal(t, "|settle|campaign settle||put settle|||cluster|settle|", strings.Join(goTo(t, w, Position{end, false}), "|"))
 }
 

@@ -1,0 +1,106 @@
+package walkthrough
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+)
+
+// This file makes the lesson that an audience may have. Links, handouts and screens get no other.
+
+// Audience says which solutions the readers of a lesson may have. The zero value has all of them.
+type Audience struct {
+	// Withholds is set if they have only the solutions of Known.
+	Withholds bool
+	// Known has the TaskKey of each task that they have solved, or whose solution they were shown.
+	Known []string
+}
+
+// Knowing returns the audience after it has solved the task of a step, or has been shown its solution.
+func (a Audience) Knowing(l *Lesson, task int) Audience {
+	if !a.Knows(l, task) {
+		a.Known = append(slices.Clip(a.Known), TaskKey(l.TaskID(task)))
+	}
+	return a
+}
+
+// Knows reports whether the task of a step is among the known ones.
+func (a Audience) Knows(l *Lesson, task int) bool {
+	return slices.Contains(a.Known, TaskKey(l.TaskID(task)))
+}
+
+// For returns the lesson that an audience may have. It has no notes, and its Source has no comments that the screen does not
+// show. The steps keep their numbers.
+//
+// If the solutions are withheld, no Task has one. A known task keeps the text below it, and its step runs the solution only
+// if later steps build on that. After any other task, those later steps are closed: they are empty.
+func (l *Lesson) For(a Audience) *Lesson {
+	whole := l.Whole()
+	part := *whole
+	part.whole, part.Audience, part.Steps = whole, a, slices.Clone(whole.Steps)
+	lines, closedBy := slices.Clone(whole.publicLines), 0
+	for i := range part.Steps {
+		s := &part.Steps[i]
+		s.Notes = ""
+		if s.StartsCluster() {
+			closedBy = 0
+		}
+		switch {
+		case closedBy > 0:
+			*s = Step{Line: s.Line, ClosedBy: closedBy}
+			clear(lines[s.Line-1 : whole.lastLineOf(i)])
+		case s.Task != nil && a.Withholds:
+			s.Task = s.Task.withoutSolution
+			isKnown := a.Knows(whole, i)
+			clear(lines[s.Task.solutionLine : s.Task.endLine-1])
+			if !isKnown {
+				s.After = nil
+				clear(lines[min(s.Task.endLine, len(lines)):whole.lastLineOf(i)])
+			}
+			if !isKnown || !whole.BuildsOn(i) {
+				s.Lines = s.Lines[:s.setup:s.setup]
+			}
+			if !isKnown && whole.BuildsOn(i) {
+				closedBy = i + 1
+			}
+		}
+	}
+	part.source, part.publicLines = strings.Join(lines, ""), nil
+	return &part
+}
+
+// Whole returns the lesson from which For has made this one, or else the lesson itself. It identifies the lesson and its
+// steps. Nothing of it may be shown.
+func (l *Lesson) Whole() *Lesson { return cmp.Or(l.whole, l) }
+
+// BuildsOn reports whether later steps need the cluster after the solution of a step's task.
+func (l *Lesson) BuildsOn(task int) bool {
+	for _, s := range l.Whole().Steps[task+1:] {
+		if len(s.Lines) > 0 || s.Question != nil || s.Task != nil {
+			return !s.StartsCluster()
+		}
+	}
+	return false
+}
+
+// lastLineOf returns the number of the last line of a step.
+func (l *Lesson) lastLineOf(step int) int {
+	if step+1 == len(l.Steps) {
+		return len(l.publicLines)
+	}
+	return l.Steps[step+1].Line - 1
+}
+
+// publish gives each audience a text instead of count lines from a line on. The text is whole lines.
+func (p *parser) publish(line, count int, text string) {
+	lines := p.lesson.publicLines[line-1:][:count]
+	clear(lines)
+	lines[0] = text
+}
+
+// publishCommand gives each audience a line of a block without its comment. command is "" for a line without one.
+func (p *parser) publishCommand(line int, source, command string) {
+	if strings.Contains(source, "#") {
+		p.publish(line, 1, strings.TrimPrefix(command+"\n", "\n"))
+	}
+}
