@@ -27,7 +27,7 @@ var taskCases = []struct {
 	{"student; expect leader == 3" + electN2, 1, "a.md:14: task: the solution misses the goal: expect leader == 3"},
 	{"student; expect leader == 2; solution:; put x 1; settle; crash 3; restart 3 alone; until leader == 2", 1, "has ended line"},
 	{"student; expect leader == 3; solution:\u3000; campaign 2", 1, "misses the goal"},
-	{"student\u00a0faults=0; expect leader == 2" + electN2, 2, "a.md:16: the line has a non-breaking or wide space"},
+	{"student\u00a0faults=0; expect leader == 2" + electN2, 0, ""},
 	{"student; expect leader == 1" + electN2, 1, "reached without a move"},
 	{"student faults=0; expect leader == 2; solution:; crash 1; campaign 2; settle", 1, "breaks a limit in line 19: crash: this is fault 1"},
 	{"student faults=0; expect leader == 2" + electN2 + "; crash 1", 1, "breaks a limit"},

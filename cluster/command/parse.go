@@ -53,44 +53,48 @@ func Parse(line string) (Command, error) { return new(Parser).Parse(line) }
 // error is one line and says what is allowed.
 func (p *Parser) Parse(line string) (Command, error) {
 	c, err := p.parse(line)
-	if err != nil && p.needsOrdinarySpaces(line) {
-		return Command{}, say.Errorf("the line has a non-breaking or wide space, which does not separate words; type an ordinary space")
+	if err == nil {
+		return c, nil
 	}
-	if err != nil && p.joinsCommands(line) {
-		return Command{}, say.Errorf("the line has several commands; write each on a line of its own, without the semicolon")
+	typed := p.Split(line, true)
+	if len(typed) > 1 {
+		return c, say.Errorf("the line has several commands; write each on a line of its own, without the semicolon")
 	}
-	return c, err
+	return p.parse(typed[0])
 }
 
-// joinsCommands reports whether a wrong line has a right command before a semicolon. The screen lists commands in this way.
-func (p *Parser) joinsCommands(line string) bool {
-	first, rest, _ := strings.Cut(say.Narrow(line), ";")
-	if SpecOf(strings.ReplaceAll(rest, ";", " ")) == nil {
-		return false
+// Split returns the commands of a typed line, such as "put x 1; settle", in the form that Parse reads. Outside quotes, each
+// space of Unicode separates words. A line that is right only as it stands is one command.
+//
+// If isSaved is set, each line that is right stays as it is, because Command.String quotes neither of these characters.
+func (p Parser) Split(line string, isSaved bool) []string {
+	if !strings.ContainsAny(line, semicolons+otherSpaces) {
+		return []string{line}
 	}
-	trial := *p
-	_, err := trial.parse(first)
-	return err == nil
+	whole, err := p.parse(line)
+	commands := p.splitAtSemicolons(withOrdinarySpaces(line))
+	if err == nil && (isSaved || whole.Spec == nil || whole.Spec.readsLine() || slices.ContainsFunc(commands, p.isWrong)) {
+		return []string{line}
+	}
+	return commands
 }
 
-// needsOrdinarySpaces reports whether a wrong line would be right with ordinary spaces. Text from a web page or a Chinese
-// keyboard has other spaces, which look the same. They are not replaced, because a key or a value can contain them.
-func (p *Parser) needsOrdinarySpaces(line string) bool {
-	ordinary := strings.Map(ordinarySpace, line)
-	if ordinary == line || !utf8.ValidString(line) {
-		return false
+// splitAtSemicolons splits a line only after a whole command, so a value or a condition can have a semicolon.
+func (p *Parser) splitAtSemicolons(line string) (commands []string) {
+	start := 0
+	for _, at := range semicolonAndWord.FindAllStringSubmatchIndex(line, -1) {
+		before, word := line[start:at[0]], line[at[2]:at[3]]
+		isInValue := word != "" && findTyped(word) == nil
+		if !isInValue && !p.isWrong(before) && p.isWrong(before+" '") { // only a comment or a note takes an open quote
+			commands, start = append(commands, strings.TrimSpace(before)), at[2]
+		}
 	}
-	trial := *p
-	_, err := trial.parse(ordinary)
-	return err == nil
+	return append(commands, strings.TrimSpace(line[start:]))
 }
 
-// ordinarySpace returns ' ' for each kind of space, and other characters unchanged.
-func ordinarySpace(r rune) rune {
-	if unicode.Is(unicode.Zs, r) {
-		return ' '
-	}
-	return r
+func (p *Parser) isWrong(line string) bool {
+	_, err := p.parse(line)
+	return err != nil
 }
 
 func (p *Parser) parse(line string) (Command, error) {

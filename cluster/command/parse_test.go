@@ -122,7 +122,6 @@ func TestInvalidNamesOfMembersAreRefused(t *testing.T) {
 }
 
 func TestParseSaysWhatIsWrongAndWhatIsAllowed(t *testing.T) {
-	const pastedSpace = "the line has a non-breaking or wide space, which does not separate words; type an ordinary space"
 	for _, tt := range []struct{ line, want string }{
 		{"tik 1", `unknown command "tik"; did you mean tick?`},
 		{"isloate 1", `unknown command "isloate"; did you mean isolate?`},
@@ -185,11 +184,7 @@ func TestParseSaysWhatIsWrongAndWhatIsAllowed(t *testing.T) {
 		{"show node 12", `show: N "12" is out of range; nodes are 1-9`},
 		{"show time", `show: TOPIC "time" is unknown; allowed are cluster, node, ready, messages, log, kv, disk, readies, exact, lines, variables`},
 		{"help tik", `help: COMMAND "tik" is not a command or a term; did you mean tick?`},
-		{"given\u00a01\u00a0log=1,2", pastedSpace},
-		{"given 1 log=1,2\u3000term=3", pastedSpace},
-		{"\u00a0# a comment", pastedSpace},
-		{"put a\u3000b", pastedSpace},
-		{"put a\u3000b 1 via", "put: N is missing; usage: put KEY VALUE [via N] [nowait]"},
+		{"put a\u3000b 1 via", `put: unexpected "1"; usage: put KEY VALUE [via N] [nowait]`},
 		{"tick 1 \x00", `the line has the control character '\x00'; a command is one line of text`},
 		{"note \x1b[31m", `the line has the control character '\x1b'; a command is one line of text`},
 		{"put x \xff", `the line is not UTF-8 text`},

@@ -37,6 +37,10 @@ func TestOtherPunctuationWorksOrIsExplained(t *testing.T) {
 		"partition 1、2｜3":                 "partition 1,2 | 3",
 		"put a 1、2;settle":                "1、2;settle",
 		"campaign 2; settle; put x 1":     "several commands",
+		"given\u00a01\u3000log=1,2":       "given 1 log=1,2",
+		"put a\u3000b":                    "put a b",
+		"put a\u3000b c\u00a0":            "put a\u3000b c\u00a0",
+		"settle; settel":                  "several commands",
 		"settle；run 3":                    "several commands",
 		"expect node(1).role == “leader”": "this quote is curly",
 	} {

@@ -57,8 +57,27 @@ func cutComment(text string, parts *regexp.Regexp) string {
 	return text
 }
 
-// blanks are the characters that separate words.
-const blanks = " \t"
+// blanks separate words. Text from a web page or a Chinese keyboard has otherSpaces, which look the same or are not seen.
+const (
+	blanks      = " \t"
+	otherSpaces = "\u00a0\u1680\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2007\u2008\u2009\u200a\u200b\u2028\u2029\u202f\u205f\u3000\ufeff"
+	semicolons  = ";；"
+)
+
+var (
+	semicolonAndWord = regexp.MustCompile(`[` + semicolons + `]([^\s` + semicolons + `]*)`)
+	shellPartOrSpace = regexp.MustCompile(shellParts.String() + `|[` + otherSpaces + `]`)
+)
+
+// withOrdinarySpaces replaces the otherSpaces outside quotes.
+func withOrdinarySpaces(line string) string {
+	return shellPartOrSpace.ReplaceAllStringFunc(line, func(match string) string {
+		if strings.Contains(otherSpaces, match) {
+			return " "
+		}
+		return match
+	})
+}
 
 // standsAlone reports whether the byte at i has a blank or nothing on both sides.
 func standsAlone(text string, i int) bool {
