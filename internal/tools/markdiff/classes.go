@@ -5,6 +5,7 @@ import (
 	"encoding/csv"
 	"fmt"
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -25,6 +26,7 @@ func (s student) expand(pattern string) string {
 	login := strings.ToLower(s.first[:1]) + s.number[6:]
 	tutor := []string{"Max Power", "Ida Lund", "Tom Reyes", "Uma Rao"}[slices.Index(students, s)/2]
 	return strings.NewReplacer("{tutor}", tutor, "{first}", s.first, "{last}", s.last, "{number}", s.number, "{login}", login,
+		"{ascii}", regexp.MustCompile(`[^a-z]`).ReplaceAllString(strings.ToLower(s.last+s.first), ""),
 		"{grouped}", s.number[:3]+" "+s.number[3:6]+" "+s.number[6:]).Replace(pattern)
 }
 
@@ -43,7 +45,7 @@ var layouts = []layout{
 	{[]string{"Name|Student ID"}, "{first} {last}|{grouped}", []string{"{grouped}.raft"}},
 	{[]string{"Last name|First name|Login"}, "{last}|{first}|{login}", []string{"{login}/goal.raft"}},
 	{[]string{"Nr|Name|Email"}, "7|{last}, {first}|{login}@uni.edu", []string{"{login}@uni.edu.raft"}},
-	{[]string{"Student|ID|SIS Login ID", "Points Possible||"}, "{last}, {first}|{number}|{login}", []string{"{login}.raft"}},
+	{[]string{"Student|ID|SIS Login ID", "Points Possible||"}, "{last}, {first}|{number}|{login}", []string{"{login}.raft", "{ascii}_{number}_880004_goal.raft"}},
 	{[]string{"Distributed Systems||", "Nachname|Vorname|Matrikelnummer"}, "{last}|{first}|{number}", []string{"{last}_{first}_{number}.raft"}},
 	{[]string{"Name|Email|Name|Email"}, "{first} {last}|{login}@uni.edu|{tutor}|staff@uni.edu", []string{"{tutor}/{first}-{last}.raft"}},
 }
