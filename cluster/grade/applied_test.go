@@ -35,7 +35,7 @@ func TestOnlyAGoalThatNamesAWrongConfigAppliedIsReachedWithIt(t *testing.T) {
 				continue
 			}
 			goal := open(t, lines(savedNotApplied+"student "+limits+"; "+check))
-			if r := goal.Run(write(t, lines(restart)), t.TempDir(), 10_000); r.Reached != namesIt || strings.Contains(r.Error, remedy) == namesIt {
+			if r := goal.Run(write(t, lines(restart)), 10_000); r.Reached != namesIt || strings.Contains(r.Error, remedy) == namesIt {
 				t.Errorf("student %s; %s: the result is %+v", limits, restart, r)
 			}
 		}
@@ -63,7 +63,7 @@ func TestAWrongConfigAppliedCostsOnlyThePointsThatItEarns(t *testing.T) {
 		{hasFailed, "restart 2 applied=9; until false; restart 2; settle; " + losesDisk, 0},
 	} {
 		goal := open(t, lines(savedNotApplied+"student; "+c.checks))
-		r := goal.Run(write(t, lines(c.moves)), t.TempDir(), 100_000)
+		r := goal.Run(write(t, lines(c.moves)), 100_000)
 		if isWhole := c.points == r.Of; r.Points != c.points || r.Reached != isWhole || len(r.Missing) != r.Of-c.points {
 			t.Errorf("%s after %s: the result is %+v, want %d points", c.checks, c.moves, r, c.points)
 		}
@@ -73,7 +73,7 @@ func TestAWrongConfigAppliedCostsOnlyThePointsThatItEarns(t *testing.T) {
 func TestAnIndexBelowTheSnapshotBreaksTheContract(t *testing.T) {
 	t.Parallel()
 	goal := open(t, lines(`settle; campaign 1; settle; put n 7; settle; snapshot 2; stop 2; student; `+hasFailed))
-	if r := goal.Run(write(t, "restart 2 applied=3"), t.TempDir(), 10_000); r.Reached {
+	if r := goal.Run(write(t, "restart 2 applied=3"), 10_000); r.Reached {
 		t.Errorf("the result is %+v", r)
 	}
 }

@@ -26,8 +26,11 @@ type Assignment struct {
 type trial struct {
 	Result
 	// fit says how much of the file is known to belong to the task: see findMoves.
-	fit      int
-	hasMoves bool
+	// literalFit is the fit before adoptSetup, and copied is its result.
+	fit, literalFit, copied int
+	hasMoves                bool
+	// otherSetup is as in submission.
+	otherSetup string
 }
 
 // solvesBeyond reports whether the file has the task's setup, and solves the task only after its first `fit` commands. So
@@ -48,14 +51,17 @@ func (a Assignment) failed(path string, err error) Result {
 // try replays the moves in a file on the setup of the task. isNamed is set if the file's header names this task.
 func (a Assignment) try(path, text string, isNamed bool, steps int) (t trial, err error) {
 	start := a.Setup.Lines[0].Command
+	t = trial{fit: noFit, literalFit: noFit}
 	sub, err := parseSubmission(path, text, start)
 	if err != nil {
-		return trial{Result: a.failed(path, err), fit: noFit}, ofMachine(err)
+		t.Result = a.failed(path, err)
+		return t, ofMachine(err)
 	}
 	mark := session.AttemptLine(text)
 	isMarked := isNamed && mark > 0
 	if !isMarked && sub.start != nil && sub.start.Command.Different(start) != nil {
-		return trial{Result: a.failed(path, errOtherSetup), fit: noFit}, nil
+		t.Result = a.failed(path, &script.Error{Line: sub.start.Number, Err: errOtherSetup})
+		return t, nil
 	}
 	on := session.New("")
 	on.Keep(session.ScriptSteps)
@@ -68,12 +74,22 @@ func (a Assignment) try(path, text string, isNamed bool, steps int) (t trial, er
 	if isMarked { // the lesson can have another setup by now
 		moves, fit = slices.DeleteFunc(acting(sub.lines), func(l script.Line) bool { return l.Number < mark }), 0
 	}
-	if fit == noFit {
-		return trial{Result: a.failed(path, cmp.Or(sub.bad, errOtherSetup)), fit: noFit}, nil
+	t.literalFit = fit
+	if !isMarked && fit <= 0 {
+		if t.copied, err = sub.adoptSetup(start, a.Setup.Lines); err != nil {
+			return t, err
+		}
+		moves, fit = sub.findMoves(saved.Lines, a.Setup.Lines)
 	}
+	t.fit, t.hasMoves, t.otherSetup = fit, len(moves) > 0, sub.otherSetup
 	sub.lines = moves
-	r, err := a.judge(on, path, sub, steps)
-	return trial{r, fit, len(moves) > 0}, err
+	if fit == noFit {
+		t.Result = a.failed(path, cmp.Or(sub.bad, errOtherSetup))
+	} else {
+		t.Result, err = a.judge(on, path, sub, steps)
+	}
+	sub.addDoubts(&t.Result)
+	return t, err
 }
 
 // prepare runs the setup, and returns it in the form of a saved session.
@@ -172,17 +188,14 @@ func (sub submission) findMoves(forms ...[]script.Line) (moves []script.Line, fi
 
 // cutSetup returns the lines after the setup. ok is false if they do not begin with it.
 func cutSetup(lines, setup []script.Line) (rest []script.Line, ok bool) {
-	if len(lines) < len(setup) {
-		return nil, false
+	switch copied := countCopied(lines, setup); {
+	case copied == len(setup):
+		return lines[copied:], true
+	case copied == len(setup)-1 && copied < len(lines):
+		own, isJoined := furtherSteps(lines[copied], setup[copied])
+		return append([]script.Line{own}, lines[copied+1:]...), isJoined
 	}
-	for i, want := range setup {
-		if lines[i].Command.String() == want.Command.String() {
-			continue
-		}
-		own, isJoined := furtherSteps(lines[i], want)
-		return append([]script.Line{own}, lines[i+1:]...), isJoined && i == len(setup)-1
-	}
-	return lines[len(setup):], true
+	return nil, false
 }
 
 // furtherSteps returns "step 2" for "step 5" and "step 3". Release 0.5.0 saved the last steps of a setup and the first

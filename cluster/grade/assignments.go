@@ -1,7 +1,9 @@
 package grade
 
 import (
+	"cmp"
 	"errors"
+	"fmt"
 	"slices"
 
 	"raftviz/cluster/say"
@@ -21,19 +23,33 @@ type Mark struct {
 // NoTask is the Index of a file that belongs to none of the tasks.
 const NoTask = -1
 
-// Grade replays a student's file, and returns at least one mark. A file that names no task is tried on those whose setup
-// fits it best, and has a mark for each that it solves. steps and the error are those of Goal.Grade.
-func (all Assignments) Grade(path string, steps int) ([]Mark, error) {
+// Grade replays each attempt in a student's file, and returns at least one mark. An attempt that names no task is tried on
+// those whose setup fits it best, and has a mark for each that it solves. steps and the error are those of Goal.Grade.
+func (all Assignments) Grade(path string, steps int) (marks []Mark, err error) {
 	text, err := readStudent(path)
 	if err != nil {
 		return []Mark{unassigned(path, err)}, ofMachine(err)
 	}
+	isSolved := func(m Mark) bool {
+		return slices.ContainsFunc(marks, func(earlier Mark) bool { return earlier.Reached && earlier.Index == m.Index })
+	}
+	for _, section := range sectionsOf(text) {
+		more, err := all.gradeSection(path, section, steps)
+		if err != nil {
+			return nil, err
+		}
+		marks = append(marks, slices.DeleteFunc(more, isSolved)...)
+	}
+	return marks, nil
+}
+
+func (all Assignments) gradeSection(path, text string, steps int) ([]Mark, error) {
 	header := ParseHeader(text)
 	candidates := all.meantBy(header.Task)
 	if len(candidates) == 0 {
 		return []Mark{unassigned(path, errOtherTask(header.Task))}, nil
 	}
-	trials, best := map[int]trial{}, noFit
+	trials, best, bestLiteral := map[int]trial{}, noFit, noFit
 	for _, i := range candidates {
 		t, err := all[i].try(path, text, header.Task.namesTask(), steps)
 		if err != nil {
@@ -42,7 +58,7 @@ func (all Assignments) Grade(path string, steps int) ([]Mark, error) {
 		if !t.hasMoves && all.followsSolution(i) { // the file rather solves the task before, in the lesson's way
 			t.fit = min(t.fit, 0)
 		}
-		trials[i], best = t, max(best, t.fit)
+		trials[i], best, bestLiteral = t, max(best, t.fit), max(bestLiteral, min(t.fit, t.literalFit))
 	}
 	marksWhere := func(holds func(trial) bool) (marks []Mark) {
 		for _, i := range candidates {
@@ -53,16 +69,24 @@ func (all Assignments) Grade(path string, steps int) ([]Mark, error) {
 		return marks
 	}
 	marks := marksWhere(func(t trial) bool { return t.fit == best })
-	if best == noFit && !header.Task.namesTask() {
-		return []Mark{unassigned(path, errors.New(marks[0].Error))}, nil
-	}
-	if header.Task.fitsWeakly(all[candidates[0]].ID) && !anySolved(marks) { // all candidates fit by the same signs
+	others := marksWhere(func(t trial) bool { return t.Reached && (bestLiteral <= 0 || t.solvesBeyond(bestLiteral)) })
+	switch {
+	case anySolved(marks):
+		return slices.DeleteFunc(marks, func(m Mark) bool { return !m.Reached }), nil
+	case header.Task.fitsWeakly(all[candidates[0]].ID): // all candidates fit by the same signs
 		return []Mark{unassigned(path, errReplacedTask(header.Task))}, nil
-	}
-	if others := marksWhere(func(t trial) bool { return t.solvesBeyond(best) }); len(others) > 0 && !anySolved(marks) {
+	case len(others) > 0:
 		return others, nil
 	}
-	return solvedAmong(marks), nil
+	m := unsolvedAmong(marks, best != noFit || header.Task.namesTask())
+	for _, i := range candidates {
+		t := trials[i]
+		isAsClose := max(t.fit, 1+t.copied) >= best
+		if cause := cmp.Or(t.Causes(), t.otherSetup); isAsClose && i != m.Index && cause != "" && cause != m.Error {
+			m.addDoubt(fmt.Sprintf("as task %d: %s", all[i].ID.Number, cause))
+		}
+	}
+	return []Mark{m}, nil
 }
 
 // Failed returns the mark for a file that could not run to its end.
@@ -107,20 +131,17 @@ func (all Assignments) mark(index int, r Result, h Header) Mark {
 	return Mark{r, index}
 }
 
-// solvedAmong chooses among the marks of one file for tasks that fit it equally well.
-func solvedAmong(marks []Mark) []Mark {
-	if len(marks) == 1 {
-		return marks
-	}
-	if anySolved(marks) {
-		return slices.DeleteFunc(marks, func(m Mark) bool { return !m.Reached })
-	}
+// unsolvedAmong returns one mark for those of an attempt at tasks that it fits equally well, or not at all.
+func unsolvedAmong(marks []Mark, fits bool) Mark {
 	first := marks[0]
-	why := say.Errorf(`the file solves no task; a first line such as "# task: 1" shows what is missing`)
-	if isShared := !slices.ContainsFunc(marks, func(m Mark) bool { return m.Error != first.Error }); isShared && first.Error != "" {
-		why = errors.New(first.Error)
+	isShared := first.Error != "" && !slices.ContainsFunc(marks, func(m Mark) bool { return m.Error != first.Error })
+	switch {
+	case fits && len(marks) == 1:
+		return first
+	case isShared, !fits:
+		return unassigned(first.File, errors.New(first.Error))
 	}
-	return []Mark{unassigned(first.File, why)}
+	return unassigned(first.File, say.Errorf(`the file solves no task; a first line such as "# task: 1" shows what is missing`))
 }
 
 func anySolved(marks []Mark) bool {

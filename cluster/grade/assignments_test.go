@@ -73,7 +73,7 @@ func TestEachFileGetsItsTaskAndItsReason(t *testing.T) {
 		{"the setup chooses the task", apart, "cluster nodes=3; settle; tick 1; tick 1; crash 2", unsolved2},
 		{"the setup of a later task earns nothing", nested, "cluster nodes=3; settle; crash 2", unsolved2},
 		{"a later task has no setup", lessonOf(t, "settle"+down2, down3), "# task: 2", unsolved2},
-		{"a mark needs a header", apart, "cluster nodes=5; # the task begins here; crash 2", "0:0 " + otherSetup},
+		{"a mark needs a header", apart, "cluster nodes=5; # the task begins here; crash 2", "0:0 line 1: " + otherSetup},
 		{"an id is enough as a header", apart, "# id: 00000000-00000000; cluster nodes=5; # the task begins here; crash 2", "1:1"},
 		{"a session has another setup", apart, "# task: 1; cluster nodes=3; crash 2; # end: x", "1:0 " + otherSetup},
 		{"another setup", apart, "# task: 1; # id: 0000000f-00000000; crash 2", "1:1 changed"},
@@ -178,22 +178,5 @@ func TestSetupAndNumberAloneFitOnlyAFileThatSolvesTheTask(t *testing.T) {
 	}
 	if m := tasks.Failed(write(t, lines(otherGoal)), os.ErrDeadlineExceeded); m.Index != NoTask || m.SawSolution {
 		t.Errorf("a file that is stopped has the mark %+v", m)
-	}
-}
-
-func TestAFurtherHeaderIsFound(t *testing.T) {
-	t.Parallel()
-	for file, want := range map[string]int{
-		"# lesson: a; # task: 1; settle; # end: x; # lesson: a; # task: 2; settle": 5,
-		"# task: 1; settle; #Task：2; settle; # task: 3":                            3,
-		"# task: 1; settle; ; # task: 1; settle":                                   4,
-		"settle; # task: 2; settle":                                                2,
-		"# task: 1; # solution: seen; # task: 2; settle":                           3,
-		"# task: 1; ; # lesson: a; # task: 1; settle":                              0,
-		"# task: 1; settle; # task: elect n2; # lesson: wait; # student: Li":       0,
-	} {
-		if got := FurtherHeaderLine(write(t, lines(file))); got != want {
-			t.Errorf("%s: the line is %d, want %d", file, got, want)
-		}
 	}
 }

@@ -14,7 +14,7 @@ func TestOnlyTheGoalGivesLogs(t *testing.T) {
 			"given 3 log=1,2":        "line 1: given: the goal does not allow this command",
 			logs + "given 3 log=1,2": "line 3: given: the goal does not allow this command",
 		} {
-			if r := goal.Run(write(t, text), t.TempDir(), 1000); r.Error != want || r.Reached != (want == "") {
+			if r := goal.Run(write(t, text), 1000); r.Error != want || r.Reached != (want == "") {
 				t.Errorf("%q has the result %+v, want the error %q", text, r, want)
 			}
 		}

@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
@@ -34,6 +35,8 @@ type Result struct {
 	Missing []Missing `json:"missing"`
 	// Error says why the student's commands did not run, or where they stopped.
 	Error string `json:"error,omitempty"`
+	// Doubt says what else the teacher should check in the file.
+	Doubt string `json:"doubt,omitempty"`
 
 	// The other fields are only set for lessons.
 
@@ -52,6 +55,16 @@ type Result struct {
 	TaskChanged bool `json:"taskChanged,omitempty"`
 }
 
+// Causes returns Doubt, and Error if it can have cost points.
+func (r Result) Causes() string {
+	if !r.Reached {
+		r.addDoubt(r.Error)
+	}
+	return r.Doubt
+}
+
+func (r *Result) addDoubt(text string) { r.Doubt = strings.Trim(r.Doubt+"; "+text, "; ") }
+
 // Missing is a check that failed, or another command of the goal that failed after those of the student.
 type Missing struct {
 	// Line is the line in the goal's file, and Command the command in it.
@@ -69,29 +82,34 @@ func (g *Goal) Failed(path string, err error) Result {
 	return Result{File: path, Of: g.of, Missing: []Missing{}, Error: err.Error()}
 }
 
-// Run is Grade with the error in the result.
-func (g *Goal) Run(path, dir string, steps int) Result {
-	r, err := g.Grade(path, dir, steps)
-	if err != nil {
-		return g.Failed(path, err)
-	}
-	return r
-}
-
-// Grade runs the student's script at path, and then the checks. The nodes keep their files in the directory dir. The
-// student's commands can make at most this number of steps. An error is a fault of the machine or of the goal, and
-// there is no result then.
-func (g *Goal) Grade(path, dir string, steps int) (Result, error) {
+// Grade runs the student's script at path, and then the checks. The best attempt in the file counts. Each can make at most
+// this number of steps. An error is a fault of the machine or of the goal, and there is no result then.
+func (g *Goal) Grade(path string, steps int) (best Result, err error) {
 	text, err := readStudent(path)
 	if err != nil {
 		return g.Failed(path, describe(err)), ofMachine(err)
 	}
+	for _, section := range sectionsOf(text) {
+		r, err := g.gradeSection(path, section, steps)
+		if err != nil || r.Reached {
+			return r, err
+		}
+		if r.Points >= best.Points {
+			best, r = r, best
+		}
+		best.addDoubt(r.Causes())
+	}
+	return best, nil
+}
+
+func (g *Goal) gradeSection(path, text string, steps int) (r Result, err error) {
 	start, sub, err := g.read(path, text)
+	defer sub.addDoubts(&r)
 	if err != nil {
 		return g.Failed(path, describe(err)), ofMachine(err)
 	}
 	var moves []command.Command
-	r, err := g.gradeMoves(path, start, dir, func(on *session.Session) error {
+	r, err = g.gradeMoves(path, start, func(on *session.Session) error {
 		stopped := runStudent(on, path, sub.lines, steps, func(c command.Command) error {
 			moves = append(moves, c)
 			return run(on, c)
@@ -102,10 +120,7 @@ func (g *Goal) Grade(path, dir string, steps int) (Result, error) {
 	if err != nil || !mayBeUnearned {
 		return r, err
 	}
-	if dir != "" {
-		dir = filepath.Join(dir, "harmless")
-	}
-	harmless, err := g.gradeMoves(path, start, dir, func(on *session.Session) error {
+	harmless, err := g.gradeMoves(path, start, func(on *session.Session) error {
 		defer beginStudent(on, path, steps)()
 		runHarmlessly(moves, func(c command.Command) error { return run(on, c) })
 		return nil
@@ -115,8 +130,8 @@ func (g *Goal) Grade(path, dir string, steps int) (Result, error) {
 }
 
 // gradeMoves runs the goal on a new cluster. play runs the student's commands.
-func (g *Goal) gradeMoves(path string, start command.Command, dir string, play func(*session.Session) error) (r Result, err error) {
-	on := session.New(dir)
+func (g *Goal) gradeMoves(path string, start command.Command, play func(*session.Session) error) (r Result, err error) {
+	on := session.New("")
 	on.Keep(session.ScriptSteps)
 	defer func() { err = cmp.Or(err, on.Close()) }()
 	if err := g.prepare(on, start); err != nil {
@@ -204,22 +219,13 @@ func (g *Goal) read(path, text string) (start command.Command, sub submission, e
 			return start, sub, &script.Error{Name: path, Line: sub.start.Number, Err: say.Errorf("cluster: the goal does not allow another value of %s", setting)}
 		}
 	}
-	sub.lines = g.withoutSetup(sub.lines)
+	if _, err := sub.adoptSetup(start, g.setup); err != nil {
+		return start, sub, err
+	}
+	if setup, own := acting(g.setup), acting(sub.lines); countCopied(own, setup) == len(setup) {
+		sub.lines = own[len(setup):] // a student copies the setup to try the script with `raftviz run`
+	}
 	return start, sub, g.check(path, sub.lines)
-}
-
-// withoutSetup removes the goal's commands that the student has copied before their own, to try the script with
-// `raftviz run`. Lines that only look or check do not matter.
-func (g *Goal) withoutSetup(lines []script.Line) []script.Line {
-	setup, own := acting(g.setup), acting(lines)
-	isSame := func(copied, l script.Line) bool {
-		isSavedRole := l.Command.HasRole() && copied.Command.Spec == l.Command.Spec && copied.Command.Pin().ByKey
-		return isSavedRole || copied.Command.String() == l.Command.String()
-	}
-	if len(setup) == 0 || len(own) < len(setup) || !slices.EqualFunc(own[:len(setup)], setup, isSame) {
-		return lines
-	}
-	return slices.DeleteFunc(lines, func(l script.Line) bool { return l.Number <= own[len(setup)-1].Number })
 }
 
 // check returns an error for the first command that the goal does not allow.

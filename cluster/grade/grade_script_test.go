@@ -22,7 +22,7 @@ func TestAGoalGivesPointsOnlyWithinItsRules(t *testing.T) {
 		"a forbidden obey":    {"student allow=vote-twice without=obey; expect true", "obey vote-twice", "line 1: obey: the goal does not allow", 0, 0},
 		"the goal's own flaw": {"restart 1; student; expect true", "", "restart: n1", 0, 0},
 	} {
-		r := open(t, lines(tt.goal)).Run(write(t, tt.file), t.TempDir(), 1000)
+		r := open(t, lines(tt.goal)).Run(write(t, tt.file), 1000)
 		if r.Points != tt.points || len(r.Missing) != tt.missing || !strings.Contains(r.Error, tt.err) || (r.Error == "") != (tt.err == "") {
 			t.Errorf("%s: the result is %+v", name, r)
 		}
@@ -33,7 +33,7 @@ func TestAFailedSetupIsTheStudentsFaultOnlyWithTheirSettings(t *testing.T) {
 	t.Parallel()
 	goal := open(t, lines("crash 4; student allow=nodes; expect true"))
 	for file, isStudents := range map[string]bool{"cluster nodes=1": true, "cluster nodes=3": false} {
-		if r, err := goal.Grade(write(t, file), t.TempDir(), 1000); (err == nil) != isStudents {
+		if r, err := goal.Grade(write(t, file), 1000); (err == nil) != isStudents {
 			t.Errorf("%s: the result is %+v (%v)", file, r, err)
 		}
 	}
@@ -58,7 +58,7 @@ func TestASavedUntilEndsAtItsViolation(t *testing.T) {
 	}
 	saved, _ := on.Saved()
 	goal := open(t, lines("student allow=vote-twice; expect tick == 0; expect node(1).commit + node(2).commit == 6"))
-	if r := goal.Run(write(t, saved), t.TempDir(), 1000); !r.Reached || r.Error != "" {
+	if r := goal.Run(write(t, saved), 1000); !r.Reached || r.Error != "" {
 		t.Errorf("the result is %+v for\n%s", r, saved)
 	}
 }
@@ -90,7 +90,7 @@ func readyLoop(n Node) {
 		if err := os.WriteFile(filepath.Join(filepath.Dir(file), "loop.go"), []byte(source), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		if r := goal.Run(file, t.TempDir(), 100); r.Points != 0 || !strings.Contains(r.Error, "outlast") {
+		if r := goal.Run(file, 100); r.Points != 0 || !strings.Contains(r.Error, "outlast") {
 			t.Errorf("%q: the result is %+v", commands, r)
 		}
 	}
@@ -127,7 +127,7 @@ func TestASavedSetupCanHaveANumberForTheRoleOfALoop(t *testing.T) {
 	play(t, on, "cluster", "until leader != 0", "violate no-fsync on leader", "settle")
 	saved, _ := on.Saved()
 	goal := open(t, lines("cluster; until leader != 0; violate no-fsync on leader; student; expect true"))
-	if r := goal.Run(write(t, saved), "", 1000); !r.Reached {
+	if r := goal.Run(write(t, saved), 1000); !r.Reached {
 		t.Errorf("the result is %+v for\n%s", r, saved)
 	}
 }

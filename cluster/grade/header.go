@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftviz/cluster/command"
 	"raftviz/cluster/session"
 )
 
@@ -20,6 +21,8 @@ type Header struct {
 	// Hints counts the hints that the student has asked for.
 	Hints       int
 	SawSolution bool
+	// Time says when the file was handed in, as it is written. String leaves it out.
+	Time string
 }
 
 // NameOfKey returns the name that stands for a key to which the teacher has given none.
@@ -55,12 +58,13 @@ func (h Header) Above(saved string) string { return session.WithHeader(saved, h.
 var (
 	checksums  = regexp.MustCompile(`^([0-9a-f]{8})-([0-9a-f]{8})$`)
 	headerLine = regexp.MustCompile(`^# ?(\w+) ?[:：] ?(.*)$`)
+	firstWord  = regexp.MustCompile(`^[\s\pZ:：]*([^\s\pZ;；]*)`)
 )
 
 // ParseHeader reads the comments above the first command of a script. It ignores those that it does not know.
 func ParseHeader(text string) (h Header) {
 	for line := range strings.Lines(text) {
-		if endsHeader(line) {
+		if beginsWithCommand(line) {
 			break
 		}
 		if m := headerLine.FindStringSubmatch(oneLine(line)); m != nil {
@@ -70,11 +74,10 @@ func ParseHeader(text string) (h Header) {
 	return h
 }
 
-// endsHeader reports whether a line is neither empty nor a comment.
-func endsHeader(line string) bool {
-	line = strings.TrimSpace(line)
-	return line != "" && line[0] != '#'
-}
+// FirstWord returns the word of a line that can be the name of a command.
+func FirstWord(line string) string { return firstWord.FindStringSubmatch(line)[1] }
+
+func beginsWithCommand(line string) bool { return command.SpecOf(FirstWord(line)) != nil }
 
 func (h *Header) set(name, value string) {
 	number, _ := strconv.Atoi(value)
@@ -94,6 +97,8 @@ func (h *Header) set(name, value string) {
 		h.Student = value
 	case "key":
 		h.Key = value
+	case "time":
+		h.Time = value
 	case "moves":
 		h.Moves = number
 	case "hints":

@@ -49,10 +49,10 @@ func TestScriptsThatMakeTheSameStepsGetTheSameMarks(t *testing.T) {
 		goal := open(t, lines("cluster nodes=3; until leader != 0; crash 1; restart 1; student "+limits+"; expect node(1).up && node(2).up && node(3).up; expect leader != 0; happened leader != 0"))
 		scripts, withRole := drawEqualScripts(t, random)
 		withRoles += withRole
-		want := goal.Points(goal.Run(write(t, scripts[0]), "", 1000))
+		want := goal.Points(goal.Run(write(t, scripts[0]), 1000))
 		seen[want[0]+want[1]+want[2]] = true
 		for _, script := range scripts[1:] {
-			if got := goal.Points(goal.Run(write(t, script), "", 1000)); !slices.Equal(got, want) {
+			if got := goal.Points(goal.Run(write(t, script), 1000)); !slices.Equal(got, want) {
 				t.Errorf("with %q, the points are %v for\n%s\nand %v for\n%s", limits, want, scripts[0], got, script)
 			}
 		}

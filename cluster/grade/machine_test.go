@@ -19,7 +19,7 @@ func TestAMissingTemporaryDirectoryGivesNoResult(t *testing.T) {
 	labtest.RealFiles(t)
 	goal, file := open(t, lines("student allow=seed; expect true")), write(t, "cluster seed=2")
 	t.Setenv("TMPDIR", filepath.Join(t.TempDir(), "missing"))
-	if r, err := goal.Grade(file, "", 1000); !disk.IsMachineError(err) {
+	if r, err := goal.Grade(file, 1000); !disk.IsMachineError(err) {
 		t.Errorf("the result is %+v (%v)", r, err)
 	}
 }
@@ -38,8 +38,8 @@ func TestAFailedWriteOfTheMachineGivesNoResult(t *testing.T) {
 	if err := syscall.Setrlimit(syscall.RLIMIT_FSIZE, &syscall.Rlimit{Cur: maxFileBytes, Max: before.Max}); err != nil {
 		t.Fatal(err)
 	}
-	_, ofScript := inScript.Grade(large, t.TempDir(), 1000)
-	_, ofChecks := inChecks.Grade(os.DevNull, t.TempDir(), 1000)
+	_, ofScript := inScript.Grade(large, 1000)
+	_, ofChecks := inChecks.Grade(os.DevNull, 1000)
 	_, ofTask := tasks.Grade(large, 1000)
 	if err := syscall.Setrlimit(syscall.RLIMIT_FSIZE, &before); err != nil {
 		t.Fatal(err)

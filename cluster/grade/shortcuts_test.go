@@ -20,7 +20,7 @@ func TestShortcutsOfExercisesGetNoPoints(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		r := goal.Run(write(t, strings.ReplaceAll(c.moves, "; ", "\n")), t.TempDir(), 10_000)
+		r := goal.Run(write(t, strings.ReplaceAll(c.moves, "; ", "\n")), 10_000)
 		isRefused := strings.Contains(r.Error, c.refused+": the goal does not allow")
 		if r.Points > 0 || c.refused == "" && r.Error != "" || c.refused != "" && !isRefused {
 			t.Errorf("%s: the result is %+v", name, r)

@@ -3,11 +3,17 @@ package grade
 import (
 	"cmp"
 	"errors"
+	"fmt"
+	"math"
 	"os"
+	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/internal/pin"
+	"raftviz/cluster/record"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
@@ -19,9 +25,12 @@ type submission struct {
 	// start is the line that starts the cluster, nil for none. lines are the others, with the pins of a saved session.
 	start *script.Line
 	lines []script.Line
-	// bad is the error of the bad line, nil for none.
-	bad       error
-	isSession bool
+	// title is the first error above the first command, and bad the first one below it. Both can be nil.
+	title, bad error
+	// otherSetup names the line at which a copy of the setup goes wrong, "" for none.
+	otherSetup string
+	// hasMore is set if commands follow the bad line.
+	hasMore, isSession bool
 }
 
 // ReadHeader returns the header of a student's file. It is zero if the file cannot be graded.
@@ -30,23 +39,33 @@ func ReadHeader(path string) Header {
 	return ParseHeader(text)
 }
 
-// FurtherHeaderLine returns the line at which a second header begins in a student's file, 0 if there is none. Such a
-// header has a task's number, and follows a command or the number of another task.
-func FurtherHeaderLine(path string) int {
-	text, _ := readStudent(path)
-	firstTask, afterCommand, previous := 0, false, ""
-	for i, line := range strings.Split(text, "\n") {
-		task := ParseHeader(line).Task.Number
-		firstTask = cmp.Or(firstTask, task)
-		if isFurther := task > 0 && (afterCommand || task != firstTask); isFurther {
-			if ParseHeader(previous).Task.Lesson != "" { // a saved header begins with the lesson
-				return i
-			}
-			return i + 1
+// sectionStart matches the command "cluster" as its group, the first line of a header, and a heading such as "Task 2".
+var sectionStart = regexp.MustCompile(`(?i)^[\s\pZ:：]*(cluster)\b|^[^\pL\d]*(?:lesson ?[:：]|(?:task|任务)[^\pL\d]*\d)`)
+
+// sectionsOf returns the text of each attempt in a student's file. It goes on to the next cluster, because a heading can be
+// a mere comment. Empty lines above it keep the numbers of its lines, unless it is a saved session, whose pins have its own.
+func sectionsOf(text string) []string {
+	sections, firstOpen, hasCommand := []string{""}, 0, false
+	for above, line := range strings.SplitAfter(text, "\n") {
+		m := sectionStart.FindStringSubmatch(line)
+		if m != nil && hasCommand {
+			sections, hasCommand = append(sections, strings.Repeat("\n", above)), false
 		}
-		afterCommand, previous = afterCommand || endsHeader(line), line
+		if m != nil && m[1] != "" {
+			firstOpen = len(sections) - 1
+		}
+		hasCommand = hasCommand || beginsWithCommand(line)
+		for i := firstOpen; i < len(sections); i++ {
+			sections[i] += line
+		}
+		if last := len(sections) - 1; last > 0 && strings.HasPrefix(line, pin.EndMark) {
+			sections[last] = strings.TrimLeft(sections[last], "\n")
+		}
 	}
-	return 0
+	if !hasCommand && len(sections) > 1 {
+		return sections[:len(sections)-1]
+	}
+	return sections
 }
 
 // readStudent returns the text of a student's file.
@@ -64,44 +83,96 @@ func readStudent(path string) (string, error) {
 	return text, nil
 }
 
-// parseSubmission parses a script for the cluster of the teacher. A bad line is an error only if it is the first command.
+// parseSubmission parses a section for the cluster of the teacher. A bad line is an error only if there is no command.
 func parseSubmission(path, text string, cluster command.Command) (sub submission, err error) {
-	text = withoutSaves(text)
-	s, err := script.ParseFor(&view.View{Names: command.Settings(cluster.Args).NamesByID()}, path, text)
-	if errors.Is(err, command.ErrSecondCluster) { // the file can begin with the teacher's cluster
-		s, err = script.Parse(path, text)
-	}
-	if err != nil {
-		bad, ok := errors.AsType[*script.Error](err)
-		if !ok || s == nil {
-			return sub, err
+	names := &view.View{Names: command.Settings(cluster.Args).NamesByID()}
+	s := script.ParseWith(names, path, text, func(s *script.Script, wrong string, err *script.Error) bool {
+		switch {
+		case command.SpecOf(wrong).Does(command.Saves): // students copy it from the screen with their other commands
+		case len(s.Lines) == 0:
+			sub.title = cmp.Or(sub.title, error(err))
+		default:
+			sub.bad = err
+			sub.hasMore = errors.Is(err, command.ErrSecondCluster) || slices.ContainsFunc(strings.Split(text, "\n")[err.Line:], beginsWithCommand)
 		}
-		s.Lines = slices.DeleteFunc(s.Lines, func(l script.Line) bool { return l.Number > bad.Line })
-		if len(s.Lines) == 0 {
-			return sub, bad
-		}
-		sub.bad = bad
+		return sub.bad == nil
+	})
+	if len(s.Lines) == 0 {
+		return submission{}, sub.title
 	}
 	stored, withoutFiles := session.StoredIn(s), new(session.Session)
 	if err := stored.Pin(withoutFiles); err != nil {
 		return sub, err
 	}
 	sub.lines, sub.isSession = s.Lines, stored.IsSession()
-	if len(s.Lines) > 0 && s.Lines[0].Command.StartsCluster() {
+	if s.Lines[0].Command.StartsCluster() {
 		sub.start, sub.lines = &s.Lines[0], s.Lines[1:]
 	}
 	return sub, nil
 }
 
-// withoutSaves empties the lines "save", which students copy from the screen with their other commands.
-func withoutSaves(text string) string {
-	lines := strings.Split(text, "\n")
-	for i, line := range lines {
-		if command.SpecOf(strings.TrimLeft(line, " \t:：")).Does(command.Saves) {
-			lines[i] = ""
+// addDoubts says in the result of the moves what was not read as the student could have meant it.
+func (sub submission) addDoubts(r *Result) {
+	if sub.title != nil {
+		r.addDoubt(fmt.Sprint("the text above the first command is taken for a title: ", describe(sub.title)))
+	}
+	if !r.Reached {
+		r.addDoubt(sub.otherSetup)
+	}
+	if sub.hasMore && r.Error == "" {
+		r.addDoubt(fmt.Sprint("the attempt ends before its last command: ", describe(sub.bad)))
+	}
+}
+
+// adoptSetup puts a setup in the place of a copy that has other commands, but reaches the same state. If the copy reaches
+// another state, it sets otherSetup. copied is the number of commands up to the first difference.
+func (sub *submission) adoptSetup(start command.Command, setup []script.Line) (copied int, err error) {
+	lines, setup := acting(sub.lines), acting(setup)
+	copied = countCopied(lines, setup)
+	const minCopied = 2 // many solutions begin with "settle", as most setups do
+	if copied == min(len(lines), len(setup)) || sub.start == nil && copied < minCopied {
+		return copied, nil
+	}
+	want, steps, wantErr := statesAfter(start, setup, math.MaxInt)
+	got, _, err := statesAfter(start, lines, steps)
+	for i, state := range slices.Backward(got) {
+		if wantErr == nil && state.Step == steps && reflect.DeepEqual(record.Of(state), record.Of(want[len(want)-1])) {
+			sub.lines = slices.Concat(setup, lines[i+1:])
+			return copied, nil
 		}
 	}
-	return strings.Join(lines, "\n")
+	sub.otherSetup = fmt.Sprintf("line %d: the setup has %q here; a copy of it must reach the same state", lines[copied].Number, setup[copied].Command)
+	return copied, cmp.Or(ofMachine(wantErr), ofMachine(err))
+}
+
+// countCopied returns the number of first lines that repeat those of a setup.
+func countCopied(lines, setup []script.Line) int {
+	for i, l := range setup[:min(len(lines), len(setup))] {
+		own, want := lines[i].Command, l.Command
+		isSavedRole := want.HasRole() && own.Spec == want.Spec && own.Pin().ByKey
+		if !isSavedRole && own.String() != want.String() {
+			return i
+		}
+	}
+	return min(len(lines), len(setup))
+}
+
+// statesAfter runs lines on a new cluster up to the first error, and returns the state after each.
+func statesAfter(start command.Command, lines []script.Line, maxSteps int) (states []*view.View, steps int, err error) {
+	on := session.New("")
+	defer func() { err = cmp.Or(on.Close(), err) }()
+	if _, err := on.Run(start); err != nil {
+		return nil, 0, err
+	}
+	err = runStudent(on, "", lines, maxSteps, func(c command.Command) error {
+		if c.File() != "" {
+			return errors.ErrUnsupported // the limits of the goal do not apply here
+		}
+		err := runOnce(on, c)
+		states = append(states, on.View())
+		return err
+	})
+	return states, on.At(), err
 }
 
 // checkFile returns an error if a command of the script at path would read a file that is not the student's.

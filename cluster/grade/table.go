@@ -1,9 +1,9 @@
 package grade
 
 import (
-	"encoding/csv"
 	"io"
 	"regexp"
+	"strings"
 
 	"raftviz/cluster/say"
 )
@@ -16,12 +16,17 @@ const byteOrderMark = "\ufeff"
 // AnswersHeadings begins the table of a class's answers, which can be in the folder of its hand-ins.
 const AnswersHeadings = byteOrderMark + "student,place,"
 
-// WriteTable writes rows as CSV. Each cell with a user's text must be a result of AsText.
+// WriteTable writes rows as CSV. Unlike encoding/csv, it quotes each separator at which a spreadsheet can split a cell.
 func WriteTable(w io.Writer, rows [][]string) error {
-	if _, err := io.WriteString(w, byteOrderMark); err != nil {
-		return err
+	quote := func(cell string) string {
+		if !strings.ContainsAny(cell, ",;\t\"\r\n") {
+			return cell
+		}
+		return `"` + strings.ReplaceAll(cell, `"`, `""`) + `"`
 	}
-	return csv.NewWriter(w).WriteAll(rows)
+	lines := say.Each(rows, func(row []string) string { return strings.Join(say.Each(row, quote), ",") + "\n" })
+	_, err := io.WriteString(w, byteOrderMark+strings.Join(lines, ""))
+	return err
 }
 
 var (

@@ -72,7 +72,7 @@ func TestAGoalLimitsTheCommandsOfAScript(t *testing.T) {
 	t.Parallel()
 	goal := open(t, "student only=campaign without=tick\nexpect leader == 2\n")
 	for extra, reaches := range map[string]bool{"show log": true, "run 1": true, "put x 1": false, "first 1 tick 2": false} {
-		if r := goal.Run(write(t, "settle\ncampaign 2\nsettle\n"+extra), t.TempDir(), 1000); r.Reached != reaches {
+		if r := goal.Run(write(t, "settle\ncampaign 2\nsettle\n"+extra), 1000); r.Reached != reaches {
 			t.Errorf("%s: the result is %+v", extra, r)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"unicode"
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/internal/pin"
@@ -103,11 +104,12 @@ func OpenFor(v *view.View, path string, stdin io.Reader) (*Script, error) {
 	if err != nil {
 		return nil, err
 	}
-	return ParseFor(v, name, text)
+	s, err := parse(name, text, v)
+	if i := slices.IndexFunc(s.Lines, func(l Line) bool { return l.Command.StartsCluster() }); i >= 0 {
+		return s, &Error{name, s.Lines[i].Number, command.ErrSecondCluster}
+	}
+	return s, err
 }
-
-// ParseFor is OpenFor for the text of a script.
-func ParseFor(v *view.View, name, text string) (*Script, error) { return parse(name, text, v) }
 
 // Parse parses a script. If the text is a test scenario of etcd raft, Parse translates it. The
 // error has the first wrong lines, each as an *Error.
@@ -120,37 +122,56 @@ func Parse(name, text string) (*Script, error) {
 
 // parse parses the lines of a script. v is the cluster on which it will run, nil if it starts one.
 func parse(name, text string, v *view.View) (*Script, error) {
-	s := &Script{Name: name, text: text}
 	var wrong []error
+	s := ParseWith(v, name, text, func(_ *Script, _ string, err *Error) bool {
+		wrong = append(wrong, err)
+		return len(wrong) < maxErrors
+	})
+	return s, errors.Join(wrong...)
+}
+
+// ParseWith parses a script whose lines can name the members of v, which can be nil. For each wrong command, it calls skip
+// with the script so far and the command's text. The script ends there unless skip returns true.
+func ParseWith(v *view.View, name, text string, skip func(s *Script, wrong string, err *Error) bool) *Script {
+	s := &Script{Name: name, text: text}
 	parser := command.Parser{View: v}
-	parsed := map[string]command.Command{} // equal lines share their memory
+	parsed := map[string]command.Command{} // equal commands share their memory
 	saved := countSavedLines(text)
 	for i, line := range strings.Split(text, "\n") {
-		c, known := parsed[line]
-		var err error
-		if !known {
-			if c, err = parser.Parse(withoutPrompt(line)); err == nil && len(parsed) < maxShared {
-				parsed[line] = c
+		for _, source := range parser.Split(withoutPrompt(line), i < saved) {
+			c, known := parsed[source]
+			var err error
+			if !known {
+				if c, err = parser.Parse(source); err == nil && len(parsed) < maxShared {
+					parsed[source] = c
+				}
+			}
+			if err == nil && i >= saved {
+				err = c.Mistake()
+			}
+			if err == nil {
+				err = s.add(Line{i + 1, c})
+			}
+			if err != nil && !skip(s, source, &Error{name, i + 1, err}) {
+				return s
 			}
 		}
-		if err == nil && i >= saved {
-			err = c.Mistake()
-		}
-		switch {
-		case err != nil:
-			wrong = append(wrong, &Error{name, i + 1, err})
-		case c.Spec != nil && c.Spec.OfSession():
-			wrong = append(wrong, &Error{name, i + 1, say.Errorf("%s: works only on the screen; a script can change, show and check the cluster", c.Spec.Name)})
-		case c.StartsCluster() && (v != nil || slices.ContainsFunc(s.Lines, needsCluster)):
-			wrong = append(wrong, &Error{name, i + 1, command.ErrSecondCluster})
-		case c.Spec != nil:
-			s.Lines = append(s.Lines, Line{i + 1, c})
-		}
-		if len(wrong) == maxErrors {
-			break
-		}
 	}
-	return s, errors.Join(wrong...)
+	return s
+}
+
+// add appends a line, unless it is blank. It returns an error if the script cannot have its command.
+func (s *Script) add(l Line) error {
+	switch c := l.Command; {
+	case c.Spec == nil:
+	case c.Spec.OfSession():
+		return say.Errorf("%s: works only on the screen; a script can change, show and check the cluster", c.Spec.Name)
+	case c.StartsCluster() && slices.ContainsFunc(s.Lines, needsCluster):
+		return command.ErrSecondCluster
+	default:
+		s.Lines = append(s.Lines, l)
+	}
+	return nil
 }
 
 // countSavedLines returns the number of lines above the last checksum of a saved session, 0 for another script. These
@@ -162,7 +183,7 @@ func countSavedLines(text string) int {
 
 // withoutPrompt removes the colon with which users begin a command on the screen.
 func withoutPrompt(line string) string {
-	return strings.TrimPrefix(strings.TrimPrefix(strings.TrimLeft(line, " \t"), ":"), "：")
+	return strings.TrimPrefix(strings.TrimPrefix(strings.TrimLeftFunc(line, unicode.IsSpace), ":"), "：")
 }
 
 // needsCluster reports whether the line runs on a cluster. If there is none yet, raftviz first

@@ -1,12 +1,15 @@
 package script
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/internal/pin"
+	"raftviz/cluster/say"
 	"raftviz/cluster/userfile"
 )
 
@@ -83,5 +86,34 @@ func TestOpenRefusesALargeFile(t *testing.T) {
 	}
 	if _, err := Open(path, nil); err == nil || !strings.HasSuffix(err.Error(), ": is too large; a script has at most 16 MiB") {
 		t.Errorf("the error is %v; want one that the file is too large", err)
+	}
+}
+
+func TestAScriptIsReadAsItIsTyped(t *testing.T) {
+	const end = "\n" + pin.EndMark + "1 steps"
+	for text, want := range map[string]string{
+		"crash 3; settle;run 2；heal;":                      "1 crash 3, 1 settle, 1 run 2, 1 heal",
+		"put x 1;settle\nput y 2;\nhttp GET /x; settle":    "1 put x 1, 1 settle, 2 put y 2, 3 http GET /x, 3 settle",
+		"cluster nodes=1 names=a;; crash a; # down":        "1 cluster nodes=1 names=a, 1 crash 1",
+		"put k a;b; put l 'c; settle'; put m ;; settle":    "1 put k a;b, 1 put l 'c; settle', 1 put m ;, 1 settle",
+		"settle; heal # not; crash 1\n# not; crash 1":      "1 settle, 1 heal",
+		"settle; note a; crash 1\nnote a\u3000b":           "1 settle, 1 note a; crash 1, 2 note a\u3000b",
+		"expect let a = 1; tick > a; heal":                 "1 expect let a = 1; tick > a, 1 heal",
+		"expect true; tick > 1":                            "1 expect true; tick > 1",
+		"\u00a0:crash\u20033\n\u3000# no\nheal\u200b":      "1 crash 3, 3 heal",
+		"put x \u00a01\u00a0\nput x 1\u202fvia\u202f2":     "1 put x 1, 2 put x 1 via 2",
+		"put\u00a0k\u00a0'a\u00a0b'\nput name Ann\u00a0Li": "1 put k a\u00a0b, 2 put name Ann\u00a0Li",
+		"put k a;settle\nput k\u00a0 1;" + end:             "1 put k a;settle, 2 put k\u00a0 1;",
+		"crash\u00a03; heal" + end + "\nput k a;settle":    "1 crash 3, 1 heal, 3 put k a, 3 settle",
+		"settle; settel; heal":                             `a:1: unknown command "settel;"; "help" lists the commands`,
+	} {
+		s, err := Parse("a", text)
+		got := strings.Join(say.Each(s.Lines, func(l Line) string { return fmt.Sprint(l.Number, " ", l.Command) }), ", ")
+		if err != nil {
+			got = err.Error()
+		}
+		if got != want {
+			t.Errorf("%q gives %q, want %q", text, got, want)
+		}
 	}
 }

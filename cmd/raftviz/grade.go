@@ -35,6 +35,8 @@ type grading struct {
 	time      time.Duration
 	// class and keys are the paths of the teacher's class list and file of keys, "" for none.
 	class, keys string
+	// xlsx is the path for the table, "" for none.
+	xlsx string
 	// columns and encoding are the values of --columns and --encoding.
 	columns, encoding string
 	// due is the deadline, nil for none.
@@ -61,7 +63,7 @@ func newGrade(in lang.Language) *cobra.Command {
 			"with the points and with what is missing. See docs/grading.md.\n\n" +
 			"The exit status is 0 if all students have reached all goals, 1 if one has not, and 2 if the flags are wrong,\n" +
 			"if the lesson or the goal cannot be read or set up, or if this machine cannot run a script."),
-		Example: "  raftviz grade week5.md homework/ --class names.csv --csv\n  raftviz grade two-leaders.raft homework/",
+		Example: "  raftviz grade week5.md homework/ --class names.csv --xlsx marks.xlsx\n  raftviz grade two-leaders.raft homework/",
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) < 2 {
 				return say.Errorf("grade: %d files are given; a goal and at least one student are needed: raftviz grade GOAL.raft STUDENT.raft", len(args))
@@ -75,6 +77,9 @@ func newGrade(in lang.Language) *cobra.Command {
 			if g.json && g.csv {
 				return say.Errorf("grade: --json and --csv are both given; one is allowed")
 			}
+			if _, err := os.Lstat(g.xlsx); err == nil { // the teacher can have edited it
+				return say.Errorf("%s: the file exists already; give the name of a new file", g.xlsx)
+			}
 			e, err := openExam(args[0], g.language)
 			if err != nil {
 				return err
@@ -82,6 +87,7 @@ func newGrade(in lang.Language) *cobra.Command {
 			if g.in != "" {
 				return g.asChild(e, args[1])
 			}
+			limitMemory()
 			if c.Flags().Changed("due") {
 				if g.due, err = readDue(in, due, args[1:]); err != nil {
 					return err
@@ -97,7 +103,8 @@ func newGrade(in lang.Language) *cobra.Command {
 	}
 	flags := c.Flags()
 	flags.BoolVar(&g.json, "json", false, in.T("print one JSON object for each file"))
-	flags.BoolVar(&g.csv, "csv", false, in.T("print a table for a spreadsheet, with a row for each student"))
+	flags.BoolVar(&g.csv, "csv", false, in.T("print a table for a program, with a row for each student"))
+	flags.StringVar(&g.xlsx, "xlsx", "", in.T("write the table for a spreadsheet to the new `FILE`"))
 	flags.StringArrayVar(&lists, "class", nil, in.T("take the rows from the class list in `FILE`: a name on each line, or a table in CSV or XLSX"))
 	flags.StringVar(&g.columns, "columns", "", in.T("read these `COLUMNS` of the class list, such as name=Naam,id=Login or first=2,last=1"))
 	flags.StringVar(&g.encoding, "encoding", "", in.T("read a class list, and names in a ZIP, that are not UTF-8 in this `ENCODING`, such as gbk; windows-1252,cp850 names one for each"))
@@ -266,7 +273,7 @@ func (g *grading) asChild(e exam, file string) error {
 	if err := os.Setenv(tempVariable(), g.in); err != nil { // the parent removes it at once, even if it must kill the child
 		return err
 	}
-	marks, err := e.run(file, g.in, g.steps)
+	marks, err := e.run(file, g.steps)
 	if err != nil {
 		return &screen.ExitError{Code: transcript.ExitWrong, Err: err}
 	}

@@ -5,12 +5,10 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"strings"
 	"time"
 
 	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
-	"raftviz/cluster/script"
 	"raftviz/internal/gradebook"
 	"raftviz/ui/lang"
 )
@@ -19,10 +17,7 @@ import (
 
 const replacedDir = "replaced"
 
-var (
-	replacedName = regexp.MustCompile(`^(.+\.raft)\.\d+\.bak$`)
-	timeLine     = regexp.MustCompile(`(?i)^# ?time ?[:：](.*)`)
-)
+var replacedName = regexp.MustCompile(`^(.+\.raft)\.\d+\.bak$`)
 
 // readDue returns the moment in the value of --due, and prints it. paths are the arguments with the students' files.
 func readDue(in lang.Language, text string, paths []string) (*time.Time, error) {
@@ -35,26 +30,6 @@ func readDue(in lang.Language, text string, paths []string) (*time.Time, error) 
 	}
 	fmt.Fprintln(os.Stderr, in.F("due: %s", gradebook.FormatMoment(due, time.Local)))
 	return &due, nil
-}
-
-// handInTime returns the time in a file's header in a zone, or zero for none.
-func handInTime(path string, zone *time.Location) time.Time {
-	if info, err := os.Lstat(path); err != nil || !info.Mode().IsRegular() {
-		return time.Time{} // it is not graded, and a pipe could block
-	}
-	_, text, _ := script.ReadFile(path, nil) // the file's mark has the error
-	for line := range strings.Lines(text) {
-		line = strings.Join(strings.Fields(line), " ")
-		if isCommand := line != "" && line[0] != '#'; isCommand {
-			break
-		}
-		if m := timeLine.FindStringSubmatch(line); m != nil {
-			if at, err := gradebook.ParseMoment(m[1], zone); err == nil {
-				return at.In(zone)
-			}
-		}
-	}
-	return time.Time{}
 }
 
 // unusedDates returns the dates in the file's path, from the given folder on.

@@ -16,7 +16,7 @@ import (
 // exam is the first argument of raftviz grade: a goal, or the tasks of lessons.
 type exam interface {
 	// run grades a file in this process. An error is not the student's fault.
-	run(file, dir string, steps int) ([]grade.Mark, error)
+	run(file string, steps int) ([]grade.Mark, error)
 	failed(file string, why error) grade.Mark
 	// columns returns the headings of the table, and points the cells of a mark from the column Mark.Index on.
 	columns() []string
@@ -60,8 +60,8 @@ func isLessonFile(path string) bool {
 // goalExam has a column for each check.
 type goalExam struct{ goal *grade.Goal }
 
-func (e goalExam) run(file, dir string, steps int) ([]grade.Mark, error) {
-	r, err := e.goal.Grade(file, dir, steps)
+func (e goalExam) run(file string, steps int) ([]grade.Mark, error) {
+	r, err := e.goal.Grade(file, steps)
 	return []grade.Mark{{Result: r}}, err
 }
 
@@ -92,7 +92,7 @@ func tasksOf(name string, lessons ...*walkthrough.Lesson) (exam, error) {
 	return e, nil
 }
 
-func (e lessonExam) run(file, _ string, steps int) ([]grade.Mark, error) {
+func (e lessonExam) run(file string, steps int) ([]grade.Mark, error) {
 	return e.tasks.Grade(file, steps)
 }
 

@@ -122,7 +122,7 @@ func errNoScript(folder string) error {
 }
 
 // whySkipped says why a file in a folder is no student's script. It returns "" for a file that has the name of a
-// script, or that begins with a command.
+// script, or that begins with a command, perhaps below a title.
 func whySkipped(goal, file string, entry fs.DirEntry) string {
 	name := strings.ToLower(entry.Name())
 	goalInfo, _ := os.Stat(goal)
@@ -147,12 +147,13 @@ func whySkipped(goal, file string, entry fs.DirEntry) string {
 	if err != nil {
 		return "it " + strings.TrimPrefix(err.Error(), file+": ")
 	}
+	const maxTitleLines = 3
+	title := 0
 	for line := range strings.Lines(text) {
-		if words := strings.Fields(strings.TrimLeft(line, " \t:：")); len(words) > 0 && words[0][0] != '#' {
-			if command.Find(words[0]) != nil {
-				return ""
-			}
-			break
+		if word := grade.FirstWord(line); title <= maxTitleLines && command.Find(word) != nil {
+			return ""
+		} else if word != "" && word[0] != '#' {
+			title++
 		}
 	}
 	return "it does not end in .raft, and does not begin with a command"

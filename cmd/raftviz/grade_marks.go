@@ -24,15 +24,13 @@ import (
 
 // markSheet prints the results of raftviz grade.
 type markSheet struct {
-	json, csv bool
-	exam      exam
-	ofLesson  bool
+	*grading
+	exam     exam
+	ofLesson bool
 	// countsFiles is set for the list of a goal without keys or a class list, which has no names.
 	countsFiles bool
 	class       gradebook.Class
 	book        *gradebook.Book
-	// due is the deadline, nil for none.
-	due *time.Time
 	// hasOneRoot is set if all files are in one given folder or ZIP, and from several students.
 	hasOneRoot bool
 	// width is that of the names of the files.
@@ -44,18 +42,17 @@ type markSheet struct {
 }
 
 func newMarkSheet(g *grading, e exam, files []homework, class gradebook.Class, clearBar func()) *markSheet {
-	s := &markSheet{json: g.json, csv: g.csv, exam: e, class: class, book: gradebook.New(e.columns()), reached: map[string]bool{}, clearBar: clearBar}
+	s := &markSheet{grading: g, exam: e, class: class, book: gradebook.New(e.columns()), reached: map[string]bool{}, clearBar: clearBar}
 	_, s.ofLesson = e.(lessonExam)
 	if s.ofLesson {
 		s.book = gradebook.NewForTasks(e.columns())
 	}
 	if g.due != nil {
-		s.due = g.due
 		s.hasOneRoot = len(slices.Compact(slices.Clone(class.Authors))) > 1 &&
 			!slices.ContainsFunc(files, func(f homework) bool { return f.root != files[0].root })
 		s.book.AddLateColumn()
 	}
-	s.countsFiles = !s.ofLesson && !g.csv && g.keys == "" && g.class == ""
+	s.countsFiles = !s.ofLesson && !g.csv && g.xlsx == "" && g.keys == "" && g.class == ""
 	if s.countsFiles {
 		s.class = gradebook.Class{}
 	}
@@ -76,7 +73,6 @@ func (s *markSheet) add(f homework, m grade.Mark) error {
 	m.File = f.name() // JSON can have changed it
 	if s.ofLesson {
 		m.Student = f.student
-		s.noteFurtherHeader(f)
 	} else if s.countsFiles {
 		f.student = filepath.Clean(f.original())
 	}
@@ -86,6 +82,10 @@ func (s *markSheet) add(f homework, m grade.Mark) error {
 	}
 	if f.doubt.Reason != "" {
 		s.noteOnce("check " + s.addDoubt(f))
+	}
+	if causes := m.Causes(); causes != "" { // the file's line has them, so they need no note
+		s.book.AddDoubt(f.student, printable(f.name())+": "+say.UTF8(firstLine(causes)))
+		f.addDoubt(causes)
 	}
 	if isLate {
 		return s.addLate(f, m, at)
@@ -102,7 +102,7 @@ func (s *markSheet) add(f homework, m grade.Mark) error {
 		return s.writeJSON(m.Result, timing{Time: at}, f)
 	case s.csv && again:
 		return s.printLine(f, fmt.Sprintf("%s; %s has another attempt, and the best one counts", describeMark(m), f.student))
-	case !s.csv, m.Error != "", m.TaskChanged && !m.Reached:
+	case !s.csv, m.Error != "", m.Doubt != "", m.TaskChanged && !m.Reached:
 		return s.printLine(f, describeMark(m))
 	}
 	return nil
@@ -116,7 +116,9 @@ func (s *markSheet) timeOf(f homework) (at time.Time, isLate bool) {
 	if s.due == nil {
 		return at, false
 	}
-	at = handInTime(f.path, s.due.Location())
+	if written, err := gradebook.ParseMoment(f.header.Time, s.due.Location()); err == nil {
+		at = written.In(s.due.Location())
+	}
 	if dir := filepath.Dir(f.original()); at.After(*s.due) && !hasReplacedFiles(dir) {
 		s.noteOnce(printable(f.in.nameOf(dir)) + " has late files, and no folder " + replacedDir + "; if serve has made one, copy it too, because it can have work from before the deadline")
 	}
@@ -140,20 +142,21 @@ func (s *markSheet) timeOf(f homework) (at time.Time, isLate bool) {
 	return at, false
 }
 
+func (f *homework) addDoubt(reason string) {
+	f.doubt = gradebook.Doubt{Reason: strings.TrimPrefix(f.doubt.Reason+"; "+reason, "; "), Students: []string{f.student}}
+}
+
 // doubtTime adds the signs that a file which counts is late to its doubt.
 func (s *markSheet) doubtTime(f *homework) {
-	doubt := func(reason string) {
-		f.doubt = gradebook.Doubt{Reason: strings.TrimPrefix(f.doubt.Reason+"; "+reason, "; "), Students: []string{f.student}}
-	}
 	for _, date := range f.unusedDates() {
 		if gradebook.IsPunctual(date, *s.due) || s.isOfDownload(*f, date) {
 			s.noteOnce("the date " + date + " in a path is not used")
 		} else {
-			doubt("it can be late, because the date " + date + " in its path is not used")
+			f.addDoubt("it can be late, because the date " + date + " in its path is not used")
 		}
 	}
 	if f.person.Late != "" {
-		doubt(fmt.Sprintf("it can be late, because the class list says %q", f.person.Late))
+		f.addDoubt(fmt.Sprintf("it can be late, because the class list says %q", f.person.Late))
 	}
 }
 
@@ -186,14 +189,6 @@ func (s *markSheet) addLate(f homework, m grade.Mark, at time.Time) error {
 func (s *markSheet) noteOtherLesson(named, graded string) {
 	if isOther := named != "" && graded != "" && named != graded; isOther {
 		s.noteOnce(fmt.Sprintf("files of the lesson %s are graded for the lesson %s", named, graded))
-	}
-}
-
-// noteFurtherHeader notes a file that has several tasks.
-func (s *markSheet) noteFurtherHeader(f homework) {
-	if line := grade.FurtherHeaderLine(f.path); line > 0 {
-		s.noteOnce(fmt.Sprintf("%s:%d: a header begins in the middle of the file, which is graded as one attempt; "+
-			"put each task into a file of its own, with its header at the top", printable(f.name()), line))
 	}
 }
 
@@ -269,6 +264,11 @@ func (s *markSheet) finish() error {
 			fmt.Printf("%d of %d  %s\n", s.book.Total(student), tasks, say.Printable(s.withDoubts(student)))
 		}
 	}
+	if s.xlsx != "" {
+		if err := s.book.WriteXLSX(s.xlsx); err != nil {
+			return err
+		}
+	}
 	failed := 0
 	for _, student := range students {
 		if !s.reached[student] || s.ofLesson && s.book.Total(student) < tasks {
@@ -316,6 +316,7 @@ func describeMark(m grade.Mark) string {
 	add(m.SawSolution, "saw the solution")
 	add(m.TaskChanged, "the task has changed since the file was saved")
 	add(m.Error != "", firstLine(m.Error))
+	add(m.Doubt != "", m.Doubt)
 	missing := say.Each(m.Missing, func(check grade.Missing) string { return cmp.Or(check.Text, check.Command) })
 	add(len(missing) > 0, "missing: "+strings.Join(missing, ", "))
 	return sign + " " + strings.Join(parts, "; ")

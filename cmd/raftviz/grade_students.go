@@ -146,8 +146,6 @@ func (names teachersNames) nameStudents(files []homework) gradebook.Class {
 		}
 		if f.damage != nil && !f.isGraded() {
 			f.skipped = f.damage.Error() // it can be the ZIP of the whole class
-		} else if f.damage != nil && names.people != nil {
-			f.doubt = gradebook.Doubt{Reason: f.damage.Error(), Students: []string{student}}
 		}
 	}
 	names.doubtUnread(unread, class.Authors)

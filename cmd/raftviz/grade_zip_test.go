@@ -61,7 +61,9 @@ func TestABadZipCostsOnlyItsOwnStudent(t *testing.T) {
 		"class.zip/secret.zip" + failed + "it needs a password",
 		"class.zip/text.zip" + failed + "it is empty, or no archive",
 		"class.zip/anna.zip/a.raft late (2027-04-01 23:59:59)",
-		"late anna,1,1,a.raft (1 of 1 points at 2027-04-01 23:59:59) cut,0,0, deep,0,0, José,1,1, large,0,0, leaves,0,0, secret,0,0, text,0,0,",
+		"late,doubts anna,1,1,a.raft (1 of 1 points at 2027-04-01 23:59:59), cut,0,0,,class.zip/cut.zip: ",
+		" deep,0,0,,class.zip/deep.zip/", " José,1,1,, large,0,0,,class.zip/large.zip: ", ` leaves,0,0,,"class.zip/leaves.zip: `,
+		" secret,0,0,,class.zip/secret.zip: ", ` text,0,0,,"class.zip/text.zip: `,
 	} {
 		if !strings.Contains(out, want) {
 			t.Errorf("the output lacks %q:\n%s", want, printed)

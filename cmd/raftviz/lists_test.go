@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"hash/crc32"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -57,6 +58,35 @@ func TestTheFirstSheetWithAListIsRead(t *testing.T) {
 		} else if err != nil || got.People[0].Name != "Anna Li" || !strings.Contains(say.English(say.Join(got.Notes, "\n")), want) {
 			t.Errorf("the list is %v (%v), want %s", got, err, want)
 		}
+	}
+}
+
+func TestEachRowOfASheetIsReadInItsPlace(t *testing.T) {
+	t.Parallel()
+	row := func(number int, cells string) string {
+		return strings.Replace(textRows(cells), "<row>", fmt.Sprintf(`<row r="%d">`, number), 1)
+	}
+	rows := row(5, "Eva Roth,7003") + textRows("Bo Wu,7004") + row(1, "Name,ID") + row(4, "Jan Kern,7002") + row(6, "Ida Lund,7005") + row(2, "Anna Li,7001")
+	list, err := readList(workbookOf(t, "", rows), nil, office.Encoding{})
+	got := fmt.Sprint(say.Each(list.People, func(p gradebook.Person) string { return fmt.Sprint(p.Line, " ", p.Name, p.IDs) }))
+	if want := "[2 Anna Li[7001] 4 Jan Kern[7002] 5 Eva Roth[7003] 6 Bo Wu[7004] 7 Ida Lund[7005]]"; err != nil || got != want {
+		t.Errorf("the students are %s (%v), want %s", got, err, want)
+	}
+}
+
+// The test counts the bytes of the whole process, so it is not parallel.
+func TestEmptyCellsInTheLastColumnTakeNoMemory(t *testing.T) {
+	rows := textRows("Name", "Anna Li")
+	for number := 3; number < 100; number++ {
+		rows += fmt.Sprintf(`<row r="%d"><c r="XFD%[1]d" s="1"/></row>`, number)
+	}
+	path := workbookOf(t, "0", rows)
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before)
+	_, err := readList(path, nil, office.Encoding{})
+	runtime.ReadMemStats(&after)
+	if mebibytes := (after.TotalAlloc - before.TotalAlloc) >> 20; err != nil || mebibytes > 20 {
+		t.Errorf("reading the list takes %d MiB (%v)", mebibytes, err)
 	}
 }
 

@@ -1,17 +1,18 @@
-// Package gradebook finds the student of each file, and makes the table of raftviz grade --csv.
+// Package gradebook finds the student of each file, and makes the table of raftviz grade --csv and --xlsx.
 package gradebook
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
 	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
+	"raftviz/internal/gradebook/office"
 )
 
 // Book has the points of each student's best attempt at each task.
@@ -140,9 +141,19 @@ func (b *Book) Total(student string) (total int) {
 	return total
 }
 
-// WriteCSV writes the table. A task without an attempt has an empty cell.
+// WriteCSV writes the table. It keeps each ID exactly, and the other texts from being computed.
 func (b *Book) WriteCSV(w io.Writer) error {
-	headings := slices.Concat([]string{"student"}, say.Each(b.columns, grade.AsText), []string{"total"})
+	return grade.WriteTable(w, say.Each(b.table(grade.AsText), func(row []any) []string {
+		return say.Each(row, func(cell any) string { return fmt.Sprint(cmp.Or(cell, "")) })
+	}))
+}
+
+// WriteXLSX writes the table to a new file.
+func (b *Book) WriteXLSX(path string) error { return office.WriteTable(path, b.table(say.Printable)) }
+
+// table returns cells that are a string or an int. A task without an attempt has nil. escape gets each text but the IDs.
+func (b *Book) table(escape func(string) string) [][]any {
+	headings := slices.Concat([]string{"student"}, b.columns, []string{"total"})
 	if b.seen != nil {
 		headings = append(headings, "saw the solution")
 	}
@@ -152,31 +163,31 @@ func (b *Book) WriteCSV(w io.Writer) error {
 	if b.doubts != nil {
 		headings = append(headings, "doubts")
 	}
-	headings = append(headings, say.Each(b.idHeadings, grade.AsText)...)
-	return grade.WriteTable(w, append([][]string{headings}, say.Each(b.Students(), b.record)...))
+	rows := say.Each(b.Students(), func(student string) []any { return b.record(student, escape) })
+	return slices.Insert(rows, 0, say.Each(append(headings, b.idHeadings...), func(h string) any { return escape(h) }))
 }
 
 // record returns a student's row of the table.
-func (b *Book) record(student string) []string {
-	cells := make([]string, len(b.columns))
+func (b *Book) record(student string, escape func(string) string) []any {
+	cells := make([]any, len(b.columns))
 	for first, points := range b.rows[student] {
-		copy(cells[first:], say.Each(points, strconv.Itoa))
+		copy(cells[first:], say.Each(points, func(p int) any { return p }))
 	}
-	record := slices.Concat([]string{grade.AsText(student)}, cells, []string{strconv.Itoa(b.Total(student))})
+	record := slices.Concat([]any{escape(student)}, cells, []any{b.Total(student)})
 	if b.seen != nil {
 		seen := b.seen[student]
 		tasks := say.Each(slices.Sorted(maps.Keys(seen)), func(column int) string { return seen[column] })
-		record = append(record, grade.AsText(strings.Join(tasks, ", ")))
+		record = append(record, escape(strings.Join(tasks, ", ")))
 	}
 	if b.late != nil {
-		record = append(record, grade.AsText(describeLate(b.late[student])))
+		record = append(record, escape(describeLate(b.late[student])))
 	}
 	if b.doubts != nil {
-		record = append(record, grade.AsText(b.Doubts(student)))
+		record = append(record, escape(b.Doubts(student)))
 	}
 	ids := b.IDs(student)
 	for _, heading := range b.idHeadings {
-		record = append(record, asID(ids[heading]))
+		record = append(record, ids[heading])
 	}
 	return record
 }

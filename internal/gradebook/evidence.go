@@ -56,7 +56,8 @@ type evidence struct {
 const minIDDigits = 4
 
 var (
-	year = regexp.MustCompile(`^20\d\d$`)
+	year         = regexp.MustCompile(`^20\d\d$`)
+	outsideASCII = regexp.MustCompile(`[^[:ascii:]]`)
 	// betweenFields matches what platforms and raftviz serve write between a student and the name of their work.
 	betweenFields = regexp.MustCompile(` - |\+`)
 )
@@ -119,6 +120,12 @@ func (l classList) uploaderFields(u upload, path string) []field {
 	if u.isAnonymous() {
 		name = field{text: u.number, role: uploaderName, path: path}
 		name.claimFor(l.withExactID[u.number])
+	}
+	for _, owner := range l.withExactID[u.number] {
+		listed := folded(l.people[owner].Name)
+		if short := outsideASCII.ReplaceAllString(listed, ""); short != listed && name.words.fits(spellingOf(short)) { // as Canvas writes it
+			name.claimFor([]int{owner})
+		}
 	}
 	login.claimFor(l.withExactID[strings.ToLower(u.login)])
 	return []field{name, login}

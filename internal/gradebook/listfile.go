@@ -51,10 +51,10 @@ func (r *record) addForm(cell, other string) {
 	r.otherForms[cell] = other
 }
 
-// addGroupedForm keeps a number whose groups cleanCell joins also as it is written.
-func (r *record) addGroupedForm(written string) {
-	if plain := plainCell(written); thousands.MatchString(plain) {
-		r.addForm(cleanCell(written), plain)
+// addWrittenForm keeps a cell whose blanks or groups cleanCell changes also as it is written.
+func (r *record) addWrittenForm(cell string) {
+	if written := excelText.ReplaceAllString(strings.TrimSpace(cell), "$1$2$3"); written != cleanCell(cell) && !exponent.MatchString(written) {
+		r.addForm(cleanCell(cell), written)
 	}
 }
 
@@ -193,7 +193,7 @@ func recordsOf(text string, separator rune) (records []record, err error) {
 		}
 		r := record{cells: say.Each(cells, cleanCell), line: line}
 		for _, cell := range cells {
-			r.addGroupedForm(cell)
+			r.addWrittenForm(cell)
 		}
 		if !r.isEmpty() {
 			records = append(records, r)
@@ -211,12 +211,8 @@ var (
 	isRounded = regexp.MustCompile(`^\d([.,]\d+[eE]\+?|[eE]\+)\d\d?$`).MatchString
 )
 
-func plainCell(cell string) string {
-	return excelText.ReplaceAllString(strings.Join(strings.Fields(cell), " "), "$1$2$3")
-}
-
 func cleanCell(cell string) string {
-	cell = plainCell(cell)
+	cell = excelText.ReplaceAllString(strings.Join(strings.Fields(cell), " "), "$1$2$3")
 	if thousands.MatchString(cell) {
 		return strings.Join(wordsOf(cell), "")
 	}

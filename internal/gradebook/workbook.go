@@ -63,7 +63,7 @@ func recordsInSheet(book *office.Workbook, sheet int) (records []record, _ error
 			}
 			r.cells[column] = value
 			r.addForm(value, other)
-			r.addGroupedForm(c.Value)
+			r.addWrittenForm(c.Value)
 		}
 		if !r.isEmpty() {
 			records = append(records, r)

@@ -23,10 +23,7 @@ const (
 	maxReplaced = 100
 )
 
-var (
-	timeLine        = regexp.MustCompile(`\A(?:#.*\n)*?# time: (\S+)`)
-	replacedPattern = regexp.MustCompile(`^(.+\.raft)\.(\d+)\.bak$`)
-)
+var replacedPattern = regexp.MustCompile(`^(.+\.raft)\.(\d+)\.bak$`)
 
 // withTime returns a saved session below a header and a time. It leaves out a zero time.
 func withTime(h grade.Header, at time.Time, saved string) string {
@@ -37,10 +34,8 @@ func withTime(h grade.Header, at time.Time, saved string) string {
 }
 
 // timeIn returns the time in the header of a text, or zero for none.
-func timeIn(text string) (at time.Time) {
-	if m := timeLine.FindStringSubmatch(text); m != nil {
-		at, _ = time.Parse(time.RFC3339, m[1])
-	}
+func timeIn(text string) time.Time {
+	at, _ := time.Parse(time.RFC3339, grade.ParseHeader(text).Time)
 	return at
 }
 

@@ -1,5 +1,5 @@
-// Package office reads files as spreadsheets and the ZIP programs of Windows write them. Its libraries are large, so the page
-// must not import it.
+// Package office reads files as spreadsheets and the ZIP programs of Windows write them, and writes XLSX. Its libraries are
+// large, so the page must not import it.
 package office
 
 import (

@@ -1,8 +1,10 @@
 package office
 
 import (
+	"cmp"
 	"encoding/xml"
 	"errors"
+	"fmt"
 	"io"
 	"slices"
 	"strconv"
@@ -10,6 +12,7 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
+	"raftviz/cluster/disk"
 	"raftviz/cluster/say"
 )
 
@@ -55,7 +58,50 @@ func OpenWorkbook(path string) (*Workbook, error) {
 	if len(sheets) == 0 {
 		return nil, errNoSheet
 	}
+	for name, part := range file.Pkg.Range {
+		file.Pkg.Store(name, withSortedRows(part.([]byte)))
+	}
 	return &Workbook{sheets, file}, nil
+}
+
+// withSortedRows gives the rows of a worksheet rising numbers, because excelize's iterator joins a row to a higher one before
+// it. Other parts of a workbook, and damaged ones, stay as they are.
+func withSortedRows(part []byte) []byte {
+	type row struct {
+		Number int    `xml:"r,attr"`
+		Cells  string `xml:",innerxml"`
+	}
+	var sheet struct {
+		XMLName xml.Name `xml:"worksheet"`
+		Rows    []row    `xml:"sheetData>row"`
+	}
+	if xml.Unmarshal(part, &sheet) != nil {
+		return part
+	}
+	rows := slices.Insert(sheet.Rows, 0, row{})
+	for i := 1; i < len(rows); i++ {
+		rows[i].Number = cmp.Or(rows[i].Number, rows[i-1].Number+1)
+	}
+	slices.SortStableFunc(rows, func(a, b row) int { return cmp.Compare(a.Number, b.Number) })
+	for i := 1; i < len(rows); i++ {
+		rows[i].Number = max(rows[i].Number, rows[i-1].Number+1)
+	}
+	sheet.Rows = rows[1:]
+	sorted, _ := xml.Marshal(sheet) // these types cannot fail
+	return sorted
+}
+
+// WriteTable creates a workbook with one sheet. Each string becomes a cell of the type text.
+func WriteTable(path string, rows [][]any) (err error) {
+	file := excelize.NewFile()
+	for i, row := range rows {
+		err = cmp.Or(err, file.SetSheetRow(file.GetSheetName(0), fmt.Sprint("A", i+1), &row))
+	}
+	data, writeErr := file.WriteToBuffer()
+	if err = cmp.Or(err, writeErr); err != nil {
+		return err
+	}
+	return disk.CreateOutput(path, data.Bytes())
 }
 
 // Rows returns the cells of the sheet with this index in Sheets. rows[0] is row 1.
@@ -68,8 +114,8 @@ func (w *Workbook) Rows(index int) ([][]Cell, error) {
 	if err != nil {
 		return nil, err
 	}
-	// The iterator of rows takes damaged XML for the end of the sheet. This call decodes all of it.
-	if _, err := w.file.GetSheetProps(w.Sheets[index]); errors.As(err, new(*xml.SyntaxError)) {
+	// The iterator of rows takes damaged XML for the end of the sheet. A search reads all of it, and keeps no cell.
+	if _, err := w.file.SearchSheet(w.Sheets[index], "\x00"); errors.As(err, new(*xml.SyntaxError)) {
 		return nil, err
 	}
 	rows := make([][]Cell, len(stored))
