@@ -65,6 +65,7 @@ func withHabit(random *rand.Rand, e exercise, way string) string {
 		"tick 2\ncluster nodes=3 seed=1\n" + setup + text,
 		"cluster nodes=3 seed=1\n" + strings.Replace(setup, "campaign 1", "settle\ncampaign follower", 1) + text,
 		text + "settel\n" + lines(e.undo),
+		text + pick(random, []string{"settle; ", "run\u00a01\n"}) + lines(e.undo),
 		text + "expect false\nwhy leader\n",
 		text + strings.Join(examples[:min(len(examples), 1)], "") + "\n",
 	})
