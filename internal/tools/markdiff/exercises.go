@@ -63,7 +63,7 @@ func withHabit(random *rand.Rand, e exercise, way string) string {
 		strings.ReplaceAll(text, " ", pick(random, []string{"\u00a0", " \u3000"})),
 		pick(random, []string{"Ada Müller, homework 5\n", "// my solution\n"}) + text,
 		"tick 2\ncluster nodes=3 seed=1\n" + setup + text,
-		"cluster nodes=3 seed=1\n" + strings.Replace(setup, "campaign 1", "settle\ncampaign follower", 1) + text,
+		"cluster nodes=3 seed=1\nsettle\n" + setup + text,
 		text + "settel\n" + lines(e.undo),
 		text + pick(random, []string{"settle; ", "run\u00a01\n"}) + lines(e.undo),
 		text + "expect false\nwhy leader\n",
