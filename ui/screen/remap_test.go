@@ -209,6 +209,14 @@ func TestALetterOfAnotherScriptAsksForALatinLayout(t *testing.T) {
 	}
 }
 
+func TestALetterOfAnotherScriptClosesNoTextThatCanBeSaved(t *testing.T) {
+	t.Parallel()
+	s := open(t, 80, 24, "cluster seed=1")
+	s.M.OpenSavable("results", "a table", func(*Model) {})
+	s.Press("ы")
+	s.Shows("a table")
+}
+
 func TestALetterOfAnotherScriptCanBeBoundAndTyped(t *testing.T) {
 	t.Parallel()
 	s := remapped(t, map[string][]string{"tick-all": {"е"}, "menu-close": {"й"}})
@@ -217,7 +225,10 @@ func TestALetterOfAnotherScriptCanBeBoundAndTyped(t *testing.T) {
 	if s.Press("m", "й"); s.M.overlay != nil {
 		t.Error("the key does not close the menu")
 	}
-	s.Press("?", "/", "з")
+	if s.Press("?", "е"); s.M.overlay == nil {
+		t.Error("a key of the main screen closes the help")
+	}
+	s.Press("/", "з")
 	s.Lacks("Latin layout")
 	s.Press("esc", "esc", "esc", "é")
 	s.Status("", "é does nothing here; ? shows the keys")

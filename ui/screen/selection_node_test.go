@@ -282,6 +282,13 @@ func TestTheBottomLineOffersNoRestartOfARemovedNode(t *testing.T) {
 	}
 }
 
+func TestTheBottomLineOffersARestartIfTheRunningNodeKnowsNoMembers(t *testing.T) {
+	t.Parallel()
+	s := open(t, 160, 40, "cluster seed=1", "settle", "campaign 1", "settle", "crash 1", "crash 2", "crash 3", "restart 1", "settle", "stop 1", "restart 1")
+	s.Press("alt+2")
+	s.Shows("R restart n2")
+}
+
 func TestTheBottomLineOffersTheRestartOfANodeThatIsNoMemberYet(t *testing.T) {
 	t.Parallel()
 	s := open(t, 160, 40, "cluster seed=1", "settle", "campaign 1", "settle", "add 4", "crash 4")
