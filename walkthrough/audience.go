@@ -69,6 +69,9 @@ func (l *Lesson) For(a Audience) *Lesson {
 	return &part
 }
 
+// ForLink is For for anybody who gets a link. They have solved nothing.
+func (l *Lesson) ForLink() *Lesson { return l.For(Audience{Withholds: l.Withholds}) }
+
 // Whole returns the lesson from which For has made this one, or else the lesson itself. It identifies the lesson and its
 // steps. Nothing of it may be shown.
 func (l *Lesson) Whole() *Lesson { return cmp.Or(l.whole, l) }

@@ -15,7 +15,7 @@ func (l *Lesson) withKept(r, stored Reached) Reached {
 	if r.Answers == nil {
 		r.Answers = stored.Answers
 	}
-	r.Finished = r.Finished || stored.Finished
+	r.Finished, r.RightChoices = r.Finished || stored.Finished, Join(stored.RightChoices, r.RightChoices)
 
 	// The reader has started again if r lacks an answer that the lesson can show.
 	keepsScore := true
@@ -24,7 +24,7 @@ func (l *Lesson) withKept(r, stored Reached) Reached {
 		switch {
 		case stored.Finished || !l.hasOption(number, condition):
 			if !isAnswered {
-				r.Chosen = withEntry(r.Chosen, number, condition)
+				r.Chosen = Join(r.Chosen, map[string]string{number: condition})
 			}
 		case r.Chosen[number] != condition:
 			keepsScore = false
@@ -36,11 +36,15 @@ func (l *Lesson) withKept(r, stored Reached) Reached {
 	return r.withSolved(stored)
 }
 
-func withEntry(chosen map[string]string, number, condition string) map[string]string {
-	result := map[string]string{}
-	maps.Copy(result, chosen)
-	result[number] = condition
-	return result
+// Join returns a new map with the answers of both, nil if they have none.
+func Join(older, newer map[string]string) map[string]string {
+	if len(older)+len(newer) == 0 {
+		return nil
+	}
+	both := map[string]string{}
+	maps.Copy(both, older)
+	maps.Copy(both, newer)
+	return both
 }
 
 // withLostSteps returns seen with those stored steps that the lesson no longer has. If seen is nil, it returns all stored ones.

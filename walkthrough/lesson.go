@@ -31,6 +31,8 @@ type Lesson struct {
 	own bool
 	// source is the text that was parsed. linkKey is the Key of a lesson that comes from a link, else "".
 	source, linkKey string
+	// droppedKey is the Key of a file that was dropped on the page, else "".
+	droppedKey string
 	// sharedAs is the Name that a lesson from a link had as a file, "" if it is unknown.
 	sharedAs string
 	// numbered gives Reached.Answers its meaning.

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"regexp"
+	"runtime"
 	"slices"
 	"strconv"
 	"strings"
@@ -32,8 +33,14 @@ func Open(path string, stdin io.Reader) (*Lesson, error) {
 	if err != nil {
 		return nil, err
 	}
-	return Parse(name, source)
+	l, err := Parse(name, source)
+	if err == nil && runtime.GOOS == "js" { // a reload of the page opens the link to the lesson
+		l.droppedKey = keyOfLink(l.ForLink().Source())
+	}
+	return l, err
 }
+
+func keyOfLink(source string) string { return fmt.Sprintf("link:%.8x", sha256.Sum256([]byte(source))) }
 
 // Parse reads a lesson. If the lesson has errors, the returned error has a line FILE:LINE: MESSAGE for each of
 // them, but for at most maxErrors.
@@ -65,7 +72,7 @@ func parse(file, source, linkKey string) (*Lesson, error) {
 // ParseLinkedAs is Parse for a lesson that has no file, because it comes from a link. Its Key depends on its text.
 // orderName is the OrderName of the lesson, "" if the link has none.
 func ParseLinkedAs(orderName, source string) (*Lesson, error) {
-	l, err := parse("lesson", source, fmt.Sprintf("link:%.8x", sha256.Sum256([]byte(source))))
+	l, err := parse("lesson", source, keyOfLink(source))
 	if err == nil {
 		l.sharedAs = orderName
 		l.shuffle(orderSeed)

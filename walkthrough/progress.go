@@ -1,18 +1,13 @@
 package walkthrough
 
 import (
-	"errors"
-	"io/fs"
+	"cmp"
 	"maps"
-	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
 	"sync"
 
-	"github.com/pelletier/go-toml/v2"
-
-	"raftviz/cluster/disk"
 	"raftviz/cluster/say"
 )
 
@@ -40,9 +35,10 @@ type Reached struct {
 	// Chosen has the conditions of the chosen options, by the number of the step, from 0. A condition identifies
 	// an option in all languages, and also if the order of the options changes: see Question.ChoiceID.
 	Chosen map[string]string `toml:"chosen,omitempty"`
-	// Right is the number of right answers, also to questions that the lesson has lost. For a finished lesson it is the
-	// best result.
-	Right int `toml:"right"`
+	// RightChoices has the right answers to the questions whose result the user has seen, in the form of Chosen.
+	RightChoices map[string]string `toml:"rightChoices,omitempty"`
+	// Right is the score that a release up to 0.17.0 has stored. It stays until the user takes an answer back.
+	Right int `toml:"right,omitempty"`
 	// Answers has the chosen options as release d5b0543 saved them: by their place in the lesson's file, from 1.
 	// If Chosen is nil, Progress.Of fills it from them.
 	Answers map[string]int `toml:"answers,omitempty"`
@@ -51,6 +47,16 @@ type Reached struct {
 	// Seen has the steps, from 0, whose result the user has seen. It is nil in the files of releases up to 1a549184.
 	// Progress.Of then fills it with the steps that the user has passed.
 	Seen []int `toml:"seen,omitempty"`
+}
+
+// Score returns the number of right answers.
+func (r Reached) Score() (right int) {
+	for step, choice := range r.RightChoices {
+		if r.Chosen[step] == choice {
+			right++
+		}
+	}
+	return max(right, r.Right)
 }
 
 // passedSteps returns the steps before the position in a lesson, and all steps of a finished one. It is for a file without
@@ -97,14 +103,15 @@ func (p *Progress) Solved(l *Lesson) (count int) {
 }
 
 // Key returns the text that identifies the lesson in Progress and Presented. This is the name for a lesson of
-// the program's own course, a checksum for one from a link, and the path of the file for all others.
+// the program's own course, a checksum for one from a link or in the page, and the path of the file for all others.
 func (l *Lesson) Key() string {
 	if l.own {
 		return l.Name
 	}
-	if l.linkKey != "" {
-		return l.linkKey
-	}
+	return cmp.Or(l.linkKey, l.droppedKey, l.path())
+}
+
+func (l *Lesson) path() string {
 	if abs, err := filepath.Abs(l.File); err == nil {
 		return abs
 	}
@@ -142,12 +149,20 @@ func (p *Progress) table(key string) map[string]any {
 
 func notSaved(err error) error { return say.Errorf("your progress is not saved: %w", err) }
 
+// find returns the stored progress in a lesson. Up to 0.17.0, the page has stored that of a dropped lesson under its path.
+func (p *Progress) find(l *Lesson) Reached {
+	if r, ok := p.Lessons[l.Key()]; ok || l.droppedKey == "" {
+		return r
+	}
+	return p.Lessons[l.path()]
+}
+
 // Of returns the progress in a lesson. Its Step is always a step of the lesson, even if the lesson has
 // become shorter.
 func (p *Progress) Of(l *Lesson) Reached {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	r := l.withValues(p.Lessons[l.Key()].withOlderAnswers(l), shownValues).renumbered(l.StepOfNumber)
+	r := l.withValues(p.find(l).withOlderAnswers(l), shownValues).renumbered(l.StepOfNumber)
 	r.Step = min(max(r.Step, 0), len(l.Steps)-1)
 	if r.Seen == nil {
 		r.Done = r.Done && !l.hasReusedNumber(r.Step)
@@ -183,13 +198,12 @@ func (p *Progress) Current(c *Course) (current *Lesson, begun bool) {
 	return current, begun
 }
 
-// Set changes the progress in a lesson. A finished lesson stays finished, and keeps its best result. Solved tasks
-// stay solved, and the results of steps that the lesson has lost stay too. The number of right answers falls only if
-// r takes back an answer. Set changes only the memory: Save writes the file.
+// Set changes the progress in a lesson. A finished lesson stays finished. Solved tasks stay solved, and the results of steps
+// that the lesson has lost stay too. Set changes only the memory: Save writes the file.
 func (p *Progress) Set(l *Lesson, r Reached) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	before := p.Lessons[l.Key()]
+	before := p.find(l)
 	if _, isChanged := p.unsaved[l.Key()]; !isChanged {
 		p.unsaved[l.Key()] = before
 	}
@@ -207,6 +221,11 @@ func (p *Progress) Save() error {
 	if p.path == "" || len(p.unsaved) == 0 {
 		return nil
 	}
+	lock, err := lockState(p.path)
+	if err != nil {
+		return notSaved(err)
+	}
+	defer lock.Close()
 	latest, err := OpenProgress(p.path)
 	if err != nil {
 		return err
@@ -232,9 +251,7 @@ func (r Reached) merge(before, saved Reached) Reached {
 	if hasOtherMoved && isFurther {
 		r.Step, r.Done = saved.Step, saved.Done
 	}
-	if saved.Right != before.Right {
-		r.Right = max(r.Right, saved.Right)
-	}
+	r.RightChoices = Join(saved.RightChoices, r.RightChoices)
 	r.Finished = r.Finished || saved.Finished
 	for _, step := range saved.Seen {
 		if !slices.Contains(r.Seen, step) {
@@ -245,7 +262,7 @@ func (r Reached) merge(before, saved Reached) Reached {
 		own := r.Chosen[step]
 		hasOtherAnswered, hasNewAnswer := answer != before.Chosen[step], own != "" && own != before.Chosen[step]
 		if hasOtherAnswered && !hasNewAnswer {
-			r.Chosen = withEntry(r.Chosen, step, answer)
+			r.Chosen = Join(r.Chosen, map[string]string{step: answer})
 		}
 	}
 	return r
@@ -253,7 +270,14 @@ func (r Reached) merge(before, saved Reached) Reached {
 
 // update writes r into a lesson's table in the file.
 func (r Reached) update(table map[string]any) {
-	table["step"], table["done"], table["finished"], table["right"] = r.Step, r.Done, r.Finished, r.Right
+	table["step"], table["done"], table["finished"] = r.Step, r.Done, r.Finished
+	table["right"] = r.Right
+	if r.Right == 0 {
+		delete(table, "right")
+	}
+	if len(r.RightChoices) > 0 {
+		table["rightChoices"] = r.RightChoices
+	}
 	if r.Answers != nil {
 		table["answers"] = r.Answers
 	}
@@ -278,42 +302,4 @@ func subtable(table map[string]any, name string) map[string]any {
 		table[name] = sub
 	}
 	return sub
-}
-
-const maxStateBytes = 1 << 20
-
-// readState reads the TOML file at path into a struct. ok is false if there is no file.
-func readState(path string, into any) (ok bool, err error) {
-	switch info, err := os.Stat(path); {
-	case errors.Is(err, fs.ErrNotExist):
-		return false, nil
-	case err != nil:
-		return false, err
-	case !info.Mode().IsRegular() || info.Size() > maxStateBytes:
-		return false, say.Errorf("%s is not a file of raftviz: it is larger than 1 MiB, or not a regular file", path)
-	}
-	data, err := os.ReadFile(path)
-	if err != nil {
-		return false, err
-	}
-	if err := toml.Unmarshal(data, into); err != nil {
-		return false, say.Errorf("%s cannot be read: %w", path, err)
-	}
-	return true, nil
-}
-
-// writeState writes a TOML file that only the user can read. If path is a symbolic link, writeState keeps the
-// link and replaces its target.
-func writeState(path string, state any) error {
-	data, err := toml.Marshal(state)
-	if err != nil {
-		return err
-	}
-	if to, err := filepath.EvalSymlinks(path); err == nil {
-		path = to
-	}
-	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
-		return err
-	}
-	return disk.Replace(path, data, 0o600)
 }

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 )
 
@@ -257,17 +258,17 @@ func TestTwoWindowsKeepEachOthersProgress(t *testing.T) {
 		set, want Reached
 	}{
 		{"the first answers", first,
-			Reached{Step: 3, Done: true, Chosen: chosen{"2": a, "3": a}, Right: 2, Seen: []int{2, 3}},
-			Reached{Step: 3, Done: true, Chosen: chosen{"2": a, "3": a}, Right: 2, Seen: []int{2, 3}}},
+			Reached{Step: 3, Done: true, Chosen: chosen{"2": a, "3": a}, Seen: []int{2, 3}},
+			Reached{Step: 3, Done: true, Chosen: chosen{"2": a, "3": a}, Seen: []int{2, 3}}},
 		{"the second goes back", second,
 			Reached{Step: 1, Chosen: chosen{}, Seen: []int{1}},
-			Reached{Step: 3, Done: true, Chosen: chosen{"2": a, "3": a}, Right: 2, Seen: []int{1, 2, 3}}},
+			Reached{Step: 3, Done: true, Chosen: chosen{"2": a, "3": a}, Seen: []int{1, 2, 3}}},
 		{"the second gives another answer", second,
 			Reached{Step: 3, Chosen: chosen{"3": b}, Seen: []int{1}},
-			Reached{Step: 3, Done: true, Chosen: chosen{"2": a, "3": b}, Right: 2, Seen: []int{1, 2, 3}}},
+			Reached{Step: 3, Done: true, Chosen: chosen{"2": a, "3": b}, Seen: []int{1, 2, 3}}},
 		{"the first goes back", first,
-			Reached{Step: 2, Chosen: chosen{"2": a, "3": a}, Right: 2, Seen: []int{2, 3}},
-			Reached{Step: 2, Chosen: chosen{"2": a, "3": b}, Right: 2, Seen: []int{1, 2, 3}}},
+			Reached{Step: 2, Chosen: chosen{"2": a, "3": a}, Seen: []int{2, 3}},
+			Reached{Step: 2, Chosen: chosen{"2": a, "3": b}, Seen: []int{1, 2, 3}}},
 		{"the first starts again", first,
 			Reached{Chosen: chosen{}, Seen: []int{2, 3}},
 			Reached{Chosen: chosen{"3": b}, Seen: []int{1, 2, 3}}},
@@ -286,5 +287,25 @@ func TestTwoWindowsKeepEachOthersProgress(t *testing.T) {
 		if slices.Sort(got.Seen); !reflect.DeepEqual(got, tt.want) {
 			t.Fatalf("%s: the file has %+v, want %+v", tt.name, got, tt.want)
 		}
+	}
+}
+
+func TestWindowsThatSaveAtTheSameTimeLoseNothing(t *testing.T) {
+	t.Parallel()
+	const windows = 16
+	l, file := lesson(t, strings.Repeat("## A\n", windows)), filepath.Join(t.TempDir(), "progress.toml")
+	var saving sync.WaitGroup
+	for step := range windows {
+		saving.Go(func() {
+			p, _ := OpenProgress(file)
+			p.Set(l, Reached{Seen: []int{step}})
+			if err := p.Save(); err != nil {
+				t.Error(err)
+			}
+		})
+	}
+	saving.Wait()
+	if p, err := OpenProgress(file); err != nil || len(p.Of(l).Seen) != windows {
+		t.Errorf("%v: the file has the steps %v", err, p.Of(l).Seen)
 	}
 }

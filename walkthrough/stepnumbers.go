@@ -48,9 +48,11 @@ func (l *Lesson) withValues(r Reached, values *strings.Replacer) Reached {
 	if !l.own {
 		return r
 	}
-	r.Chosen = maps.Clone(r.Chosen)
-	for step, condition := range r.Chosen {
-		r.Chosen[step] = values.Replace(condition)
+	r.Chosen, r.RightChoices = maps.Clone(r.Chosen), maps.Clone(r.RightChoices)
+	for _, answers := range []map[string]string{r.Chosen, r.RightChoices} {
+		for step, condition := range answers {
+			answers[step] = values.Replace(condition)
+		}
 	}
 	return r
 }
@@ -92,6 +94,7 @@ func (r Reached) renumbered(number func(int) (other int, isSame bool)) Reached {
 	step, isSame := number(r.Step)
 	r.Step, r.Done = step, r.Done && isSame
 	r.Chosen, r.Solved = renumberKeys(r.Chosen, number), renumberKeys(r.Solved, number)
+	r.RightChoices = renumberKeys(r.RightChoices, number)
 	seen := r.Seen
 	r.Seen = seen[:0:0] // nil stays nil
 	for _, step := range seen {

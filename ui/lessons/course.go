@@ -170,15 +170,16 @@ func readingText(l *walkthrough.Lesson, r walkthrough.Reached) string {
 			answered++
 		}
 	}
-	if answered < r.Right { // the file lacks answers, so it does not say which questions were skipped
+	right := r.Score()
+	if answered < right { // the file lacks answers, so it does not say which questions were skipped
 		answered = l.Questions()
 	}
 	switch {
-	case r.Finished && l.Questions() > 0 && r.Right > l.Questions(): // the lesson has lost questions since
-		return lang.Of(l.Language).F("✓ %d questions right", r.Right)
+	case r.Finished && l.Questions() > 0 && right > l.Questions(): // the lesson has lost questions since
+		return lang.Of(l.Language).F("✓ %d questions right", right)
 	case r.Finished && answered > 0:
 		in := lang.Of(l.Language)
-		return in.F("✓ %d of %d questions right", r.Right, answered) + lessonstate.Skipped(in, l.Questions()-answered)
+		return in.F("✓ %d of %d questions right", right, answered) + lessonstate.Skipped(in, l.Questions()-answered)
 	case r.Finished:
 		return "✓"
 	case r.Step > 0 || r.Done:

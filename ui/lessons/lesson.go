@@ -225,6 +225,9 @@ func (l *lessonMode) begin(m *screen.Model) {
 	l.walk.Begin(here(m))
 	saved := l.walk.Resume(l.again)
 	first, whyNotFurther := l.limit(m, *cmp.Or(l.linked, &saved))
+	if l.linked != nil && !l.again && l.walk.Asked == nil { // as after a reload of the page, also in a finished lesson
+		l.walk.RestoreAnswersUpTo(first.Step)
+	}
 	if l.atTask && saved.Step < first.Step {
 		l.walk.VisitedTask = first.Step
 	}

@@ -48,7 +48,7 @@ func linkToLesson(w *lessonstate.Walk) (link.Link, error) {
 		l.Lesson = w.Lesson.Name
 		return l, nil
 	}
-	public := w.Lesson.For(walkthrough.Audience{Withholds: w.Lesson.Withholds})
+	public := w.Lesson.ForLink()
 	l.Markdown, l.Name = public.Source(), public.OrderName()
 	if at := slices.IndexFunc(public.Steps, func(s walkthrough.Step) bool { return s.ClosedBy > 0 }); at >= 0 { // no reader could open it
 		return l, say.Errorf("later steps need the withheld solution of step %d; begin the next commands with cluster", at)

@@ -121,7 +121,7 @@ func useLanguage(m *Model, in lang.Language) {
 
 // translateLesson opens a lesson of the program's own course again, in the language of the screen.
 func translateLesson(m *Model) {
-	if w := m.mode.Lesson(); w != nil && m.mode.Traits().Resumes && w.Lesson == walkthrough.OwnLesson(w.Lesson.Language, w.Lesson.Name) {
+	if w := m.mode.Lesson(); w != nil && m.mode.Traits().Resumes && w.Lesson.Whole() == walkthrough.OwnLesson(w.Lesson.Language, w.Lesson.Name) {
 		m.lessons.Open(m, w.Lesson.Name, 0, false)
 	}
 }

@@ -141,6 +141,8 @@ func (m *Model) shownStatus() frame.Status {
 		note = m.F("building and replaying… %d s, %s cancels", int(time.Since(m.running.began).Seconds()), m.KeyOf(keyaction.Leave))
 	case m.running.line == startExampleLine:
 		note = m.F("Go gets and builds raftexample… %d s, %s cancels", int(time.Since(m.running.began).Seconds()), m.KeyOf(keyaction.Leave))
+	case m.running.cancel != nil && replay == nil && m.running.line == "":
+		note = m.F("opening the link… %s stops it", m.KeyOf(keyaction.Leave))
 	case m.running.cancel != nil && replay == nil:
 		note = m.F("reading the files… %s stops it", m.KeyOf(keyaction.Leave))
 	case replay != nil:

@@ -82,7 +82,15 @@ func (m *Model) lacksMoves(b session.Branch) bool {
 	if b.Current { // the lesson learns of a move only at the end of the update
 		standing = m.state.Task
 	}
-	return standing.Moves > 0 && m.inFiles.lacks(b) && (!standing.Reached || m.MayBeHomework())
+	isNeeded := !standing.Reached || m.hasMovedAfterGoal || m.MayBeHomework()
+	return standing.Moves > 0 && m.inFiles.lacks(b) && isNeeded
+}
+
+// noteMoveAfterGoal notes whether a line that has just made steps goes on from a solved task. The progress keeps only that it is solved.
+func (m *Model) noteMoveAfterGoal(line string) {
+	if w := m.mode.Lesson(); w != nil && w.IsAttempt(m.state.Branch) {
+		m.hasMovedAfterGoal = w.Attempt.Reached && (m.hasMovedAfterGoal || !isOfPlayer(line))
+	}
 }
 
 // MayBeHomework reports whether the screen has a teacher's lesson, whose solutions the user must save themselves.

@@ -4,12 +4,13 @@ package classfile
 
 // Reached is a stored walkthrough.Reached. A conversion turns one into the other.
 type Reached struct {
-	Step     int               `json:"Step"`
-	Done     bool              `json:"Done"`
-	Finished bool              `json:"Finished"`
-	Chosen   map[string]string `json:"Chosen"`
-	Right    int               `json:"Right"`
-	Answers  map[string]int    `json:"Answers"`
-	Solved   map[string]int    `json:"Solved"`
-	Seen     []int             `json:"Seen"`
+	Step         int               `json:"Step"`
+	Done         bool              `json:"Done"`
+	Finished     bool              `json:"Finished"`
+	Chosen       map[string]string `json:"Chosen"`
+	RightChoices map[string]string `json:"RightChoices,omitempty"`
+	Right        int               `json:"Right"`
+	Answers      map[string]int    `json:"Answers"`
+	Solved       map[string]int    `json:"Solved"`
+	Seen         []int             `json:"Seen"`
 }

@@ -16,9 +16,7 @@ func Merge(older, newer walkthrough.Reached) walkthrough.Reached {
 	}
 	r.Finished, r.Right = older.Finished || newer.Finished, max(older.Right, newer.Right)
 
-	r.Chosen = map[string]string{}
-	maps.Copy(r.Chosen, older.Chosen)
-	maps.Copy(r.Chosen, newer.Chosen)
+	r.Chosen, r.RightChoices = walkthrough.Join(older.Chosen, newer.Chosen), walkthrough.Join(older.RightChoices, newer.RightChoices)
 
 	r.Solved = map[string]int{}
 	maps.Copy(r.Solved, older.Solved)

@@ -26,7 +26,7 @@ func TestALessonResumesWithItsAnswers(t *testing.T) {
 		w.Answers[question] = 2
 		w.Progress.Set(w.Lesson, walkthrough.Reached{Seen: []int{question}})
 		r, next := saved(t, w), New(w.Lesson, w.Progress, nil, nil)
-		equal(t, "1 {0 true}", r.Right, next.Resume(true))
+		equal(t, "1 {0 true}", r.Score(), next.Resume(true))
 		equal(t, want, next.Resume(false), next.Answers)
 	}
 }

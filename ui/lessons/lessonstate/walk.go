@@ -4,6 +4,7 @@ package lessonstate
 
 import (
 	"errors"
+	"maps"
 	"slices"
 	"strconv"
 
@@ -284,11 +285,10 @@ func (w *Walk) Choose(option int) {
 // Save saves the reader's position, for the next time and for the speaker's notes.
 func (w *Walk) Save() error {
 	end := w.Current() == nil
-	r := walkthrough.Reached{Step: min(w.Step, len(w.Lesson.Steps)-1), Done: w.Ran || end, Finished: end, Chosen: map[string]string{}}
-	for step, answer := range w.Answers {
-		r.Chosen[strconv.Itoa(step)] = w.questionAt(step).ChoiceID(answer.Number(w.questionAt(step)))
-	}
-	r.Right, _ = w.Sheet().Count()
+	right := maps.Clone(w.Sheet().Right)
+	maps.DeleteFunc(right, func(step int, _ Choice) bool { return !w.Passed(step) })
+	r := walkthrough.Reached{Step: min(w.Step, len(w.Lesson.Steps)-1), Done: w.Ran || end, Finished: end}
+	r.Chosen, r.RightChoices = w.formatChoices(w.Answers), w.formatChoices(right)
 	if w.Step < w.VisitedTask {
 		w.VisitedTask = 0
 	} else if w.VisitedTask > 0 {
@@ -304,6 +304,17 @@ func (w *Walk) Save() error {
 	now.Step, now.Ran = w.Step, w.Ran
 	w.Presents.Set(now)
 	return errors.Join(w.Progress.Save(), w.Presents.Save())
+}
+
+// formatChoices returns answers as a progress has them.
+func (w *Walk) formatChoices(choices map[int]Choice) map[string]string {
+	formatted := map[string]string{}
+	for step, choice := range choices {
+		if q := w.questionAt(step); choice.Fits(q) {
+			formatted[strconv.Itoa(step)] = q.ChoiceID(choice.Number(q))
+		}
+	}
+	return formatted
 }
 
 // seenSteps returns the steps whose result the reader has ever seen, with the shown one.
@@ -330,9 +341,12 @@ func (w *Walk) Resume(again bool) Position {
 }
 
 // RestoreAnswers takes over the answers of the progress. It ignores those that no longer fit the text of the lesson.
-func (w *Walk) RestoreAnswers() {
+func (w *Walk) RestoreAnswers() { w.RestoreAnswersUpTo(len(w.Lesson.Steps) - 1) }
+
+// RestoreAnswersUpTo is RestoreAnswers without the steps after one.
+func (w *Walk) RestoreAnswersUpTo(step int) {
 	r := w.Progress.Of(w.Lesson)
-	for i, s := range w.Lesson.Whole().Steps {
+	for i, s := range w.Lesson.Whole().Steps[:min(step+1, len(w.Lesson.Steps))] {
 		if s.Question == nil {
 			continue
 		}

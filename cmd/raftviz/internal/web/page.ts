@@ -89,7 +89,8 @@ const actions: Actions = {
       if (element(`spoken-${name}`).textContent !== text) element(`spoken-${name}`).textContent = text;
     }
   },
-  draw(frame: string, hasWork: boolean) {
+  draw(frame: string, hasWork: boolean, paper: string) {
+    applyTheme(paper === themes.dark.background ? "dark" : "light");
     unsaved = hasWork;
     element("loading").hidden = true;
     draw(frame);
@@ -128,11 +129,16 @@ function sendState(key: string | null, text: string | null) {
 
 const prefersDark = matchMedia("(prefers-color-scheme: dark)"), prefersStill = matchMedia("(prefers-reduced-motion: reduce)");
 
-/** display applies the theme, and asks the program for a frame that fits the terminal. */
-function display() {
-  const name = (settings.has("theme") ? settings.get("theme") === "dark" : prefersDark.matches) ? "dark" : "light";
+function applyTheme(name: keyof typeof themes) {
+  if (terminal.options.theme === themes[name]) return;
   terminal.options.theme = themes[name];
   Object.assign(document.documentElement.style, { colorScheme: name, background: themes[name].background });
+}
+
+/** display asks the program for a frame that fits the terminal. The browser's theme holds until a frame names another. */
+function display() {
+  const name = (settings.has("theme") ? settings.get("theme") === "dark" : prefersDark.matches) ? "dark" : "light";
+  if (!program) applyTheme(name);
   send({ kind: "display", cols: terminal.cols, rows: terminal.rows, theme: name, motion: !prefersStill.matches, touch: isTouch });
 }
 

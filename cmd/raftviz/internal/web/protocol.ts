@@ -29,7 +29,8 @@ export interface Actions {
   showPlace(place: Place, fragment: string, title: string, isNew: boolean): void;
   showButtons(buttons: Button[]): void;
   speak(texts: Record<string, string>): void;
-  draw(frame: string, hasWork: boolean): void;
+  /** paper is the background of the program's theme. */
+  draw(frame: string, hasWork: boolean, paper: string): void;
   setState(name: string, text: string | null): void;
   copy(text: string): Promise<boolean>;
   download(name: string, text: string): void;

@@ -77,10 +77,16 @@ parent.onpointermove = ({ pointerType, clientX, clientY }) => {
 let shown: string[] = [];
 terminal.onResize(() => (shown = []));
 
+/** withPaper names the background of inverse text. Without WebGL, xterm.js would raise the contrast of the wrong colour. */
+function withPaper(frame: string): string {
+  const paper = terminal.options.theme!.background!.match(/\w\w/g)!.map((hex) => parseInt(hex, 16)).join(";");
+  return frame.split("\x1b[").map((part) => part.replace(/^0(;[124])*;7(?=[;m])/, `$&;48;2;${paper}`)).join("\x1b[");
+}
+
 /** draw writes the rows of a frame that have changed. A hidden tab gets no frames, because it would only queue them. */
 export function draw(frame: string) {
   if (document.hidden) return;
-  const lines = frame.split("\n", terminal.rows);
+  const lines = withPaper(frame).split("\n", terminal.rows);
   const clear = shown.length ? "" : "\x1b[2J"; // a narrower terminal keeps the cells beyond its edge
   terminal.write(clear + lines.map((row, y) => (row === shown[y] ? "" : `\x1b[${y + 1}H\x1b[K${row}`)).join(""));
   shown = lines;

@@ -53,6 +53,60 @@ test("two tabs keep each other's progress and answers", async () => {
   assert.match(await stored(), /^step = 2$[^]*^2 = /m);
 });
 
+const twoQuestions = "+++\ntitle = 'Two'\nlang = 'en'\nminutes = 1\n+++\n" +
+  ["One", "Two"].map((title) => `## ${title}\n<!-- a note -->\n~~~question ordered\n${title}?\n- [x] yes\n- no\n~~~\n`).join("");
+
+/** answer chooses an option of the question of a step, and waits for its result. */
+async function answer(page, step, digit) {
+  await shows(page, new RegExp(`── ${step} of 2`));
+  await page.keyboard.press(digit);
+  await shows(page, new RegExp(`you chose answer ${digit}`));
+  await page.keyboard.press("Space");
+  await shows(page, /space next/);
+}
+
+test("a dropped lesson keeps its answers after a reload and another drop, also when it is finished", async (t) => {
+  const folder = fs.mkdtempSync(`${os.tmpdir()}/lesson-`), file = `${folder}/two.md`;
+  t.after(() => fs.rmSync(folder, { recursive: true }));
+  fs.writeFileSync(file, twoQuestions);
+  const page = await atHome();
+  await drop(page, [file]);
+  await answer(page, 1, "2");
+  await page.reload();
+  await shows(page, /── 1 of 2[^]*✗ +2 +no/);
+  await page.keyboard.press("q");
+  await shows(page, home);
+  await drop(page, [file]);
+  await shows(page, /── 1 of 2[^]*✗ +2 +no/);
+
+  await page.keyboard.press("Space");
+  await answer(page, 2, "1");
+  await page.keyboard.press("Space");
+  await shows(page, /1 of 2 questions answered right/);
+  await page.reload();
+  await shows(page, /── 2 of 2/);
+  await page.keyboard.press("Space");
+  await shows(page, /1 of 2 questions answered right/);
+});
+
+test("a reload asks after commands beyond the goal of a task", async () => {
+  const page = await open(`${address}#v=3&lesson=election&step=16`);
+  await shows(page, /0 moves/);
+  await run(page, "campaign 2; settle; campaign 3; settle", /Solved in/);
+  await run(page, "campaign 2; print 4000 + 7", /4007/);
+  const [question] = await Promise.all([page.waitForEvent("dialog"), page.reload()]);
+  assert.equal(question.type(), "beforeunload");
+});
+
+test("the page takes the colours of :theme, also for inverse text", async () => {
+  const page = await open(sessionLink("cluster seed=1\nuntil leader != 0\nsettle"), { colorScheme: "light" });
+  await shows(page, /★ leader/);
+  const inverse = page.locator(".xterm-rows span.xterm-bg-257", { hasText: "leader" }).first();
+  assert.equal(await inverse.evaluate((span) => getComputedStyle(span).color), "rgb(253, 253, 251)");
+  await run(page, "theme dark", /the theme is dark/);
+  assert.equal(await page.evaluate(() => getComputedStyle(document.documentElement).backgroundColor), "rgb(22, 24, 29)");
+});
+
 test("Back and Forward keep the moves of a task", async () => {
   const page = await atHome();
   await page.goto(`${address}#v=3&lesson=election&step=15`);
