@@ -6,10 +6,14 @@ RELEASE = fc5f9183
 # SCREENS are the packages that run a screen.
 SCREENS = ./ui/screen ./ui/lessons ./ui/pictures ./internal/class
 
-.PHONY: ci quick old-recordings fmt vet lint complexity test test-long race truth compat interop recorder copy-recorder bench bench-upstream bench-recorder soak kill fuzz update untranslated pictures etcd accuracy repairs tidy release windows
+.PHONY: ci release-check quick old-recordings fmt vet lint complexity test test-long race truth compat interop recorder copy-recorder bench bench-upstream bench-recorder soak kill fuzz update untranslated pictures etcd accuracy repairs tidy release windows
 
 ci:
 	bash .ci/run
+
+# Runs the checks of CI with all seeds and cases. CI has only a share of them.
+release-check:
+	RAFTVIZ_TEST_SHARE=1 bash .ci/run
 
 # Runs a target for .ci/run.
 timed-%:
@@ -48,7 +52,7 @@ complexity:
 test:
 	go test ./...
 
-# The long forms of the tests: all cases, and more repetitions.
+# The long forms of the tests: all cases, and more repetitions. With RAFTVIZ_TEST_SHARE=N, they have an Nth of these.
 test-long:
 	bash .ci/long
 
@@ -188,7 +192,7 @@ bench:
 	go test ./internal/open/logs $(BENCH) Read -benchtime 2x
 	go test ./internal/open/diagnose $(BENCH) Elections -benchtime 2x
 	go test ./internal/open/datadir $(BENCH) MillionEntries/values=false -benchtime 1x
-	go test ./internal/open/datadir $(BENCH) LargeDatabases -benchtime 1x
+	go test ./internal/open/diagnose $(BENCH) LargeDatabases -benchtime 1x
 	go test -C $(RECORDER)/raft $(BENCH) Recording/memory -benchtime 100x -count 5
 	go test ./internal/live $(BENCH) 'Put$$' -benchtime 30000x
 	go test ./cmd/raftviz $(BENCH) LiveMemory -benchtime 1x -timeout 1h

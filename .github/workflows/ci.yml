@@ -42,7 +42,7 @@ jobs:
           key: go/${{ matrix.targets }}/${{ github.sha }}
           restore-keys: go/${{ matrix.targets }}/
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: bash .ci/run ${{ matrix.targets }}
+      - run: bash .ci/run ${{ matrix.targets }} # the long tests have a share of their seeds and cases
 
   macos:
     runs-on: macos-latest

@@ -40,8 +40,9 @@ const flags = [`-overlay=${cache}/overlay.json`, "-trimpath", "-gcflags=all=-dwa
 go("build", ...flags, "-ldflags=-s -w", "-o", `${cache}/raftviz.wasm`, ".");
 // With the same flags, `make web-build` compiles no package again.
 fs.writeFileSync(`${cache}/goflags`, flags.map((flag) => `"${flag}"`).join(" "));
-// A lower quality would save minutes, but the download would be larger.
-const params = { [zlib.constants.BROTLI_PARAM_QUALITY]: 11, [zlib.constants.BROTLI_PARAM_LGWIN]: 24 };
+// CI takes the second-best quality, which needs half the time. Its download is a little larger, and must still keep the limit.
+const quality = Number(process.env.RAFTVIZ_TEST_SHARE ?? 1) > 1 ? 10 : 11;
+const params = { [zlib.constants.BROTLI_PARAM_QUALITY]: quality, [zlib.constants.BROTLI_PARAM_LGWIN]: 24 };
 const program = zlib.brotliCompressSync(fs.readFileSync(`${cache}/raftviz.wasm`), { params });
 
 const packages = new Set<string>();
