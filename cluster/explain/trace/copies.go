@@ -141,7 +141,7 @@ func (t *tracer) tellLoss(step int, e *view.Event, n *view.Node, entry *Entry) {
 		t.tell(step, "%v lost %v to a snapshot that does not have it", n.ID, entry)
 	case n.Up:
 		t.tell(step, "%v removed %v from its log, which ends with index %d now", n.ID, entry, n.Log.Last())
-	case onNode.Synced, n.Remains(false).Ignores(entry.Index):
+	case onNode.Synced, n.Remains(false).Ignores(entry.Index), n.Remains(false).Damaged:
 		t.tell(step, "%v is down, and a restart would not read %v from its files", n.ID, entry)
 	case onNode.Saved == 0:
 		t.tell(step, "%v went down before it saved %v, and has lost it", n.ID, entry)

@@ -446,6 +446,12 @@ func (s *statement) keepsSnapshotFile(part string) bool {
 	return part == "Snapshot" && hasSnapshotFile(s.realFiles(s.id), snapshot.Term, snapshot.Index)
 }
 
+// keepsEntryRecords reports whether a part is the Entries of the last Ready, and the subject's files have the last one.
+func (s *statement) keepsEntryRecords(part string) bool {
+	entries := s.lastReady().Entries
+	return part == "Entries" && isInFiles(s.realFiles(s.id), entries[len(entries)-1].Term, entries[len(entries)-1].Index)
+}
+
 // stageOfPart has the stage that takes each part of a Ready to its first destination.
 var stageOfPart = map[string]view.Stage{
 	"HardState": view.SaveWAL, "Entries": view.SaveWAL, "Snapshot": view.SaveSnapshot, "Messages": view.Send, "CommittedEntries": view.Publish,
@@ -468,12 +474,6 @@ func readyOutcomeChecks() checks {
 			return part == "Snapshot" && !s.survives(part, false) && s.lastReady().stepOf(view.SaveSnapshot) != nil
 		})),
 		"still on disk": fact(forParts(func(s *statement, part string) bool { return !s.subject().Up && s.survives(part, false) })),
-		"this write is lost": fact(forParts(func(s *statement, part string) bool {
-			return !s.subject().Up && (part == "CommittedEntries" || !s.survives(part, false) && !s.keepsSnapshotFile(part))
-		})),
-		"on disk, but unused": fact(forParts(func(s *statement, part string) bool {
-			return !s.subject().Up && s.keepsSnapshotFile(part) && !s.survives(part, false)
-		})),
 		"sent": fact(forParts(func(s *statement, part string) bool {
 			return part != "Messages" && part != "Responses" || s.lastReady().stepOf(stageOfPart[part]) != nil
 		})),
@@ -499,6 +499,13 @@ func readyOutcomeChecks() checks {
 // readyRemainsChecks are those of the words about what a node that is down has kept of its Ready.
 func readyRemainsChecks() checks {
 	return checks{
+		"this write is lost": fact(forParts(func(s *statement, part string) bool {
+			return !s.subject().Up && (part == "CommittedEntries" || !s.survives(part, false) && !s.keepsSnapshotFile(part) && !s.keepsEntryRecords(part))
+		})),
+		"on disk, but unused": fact(forParts(func(s *statement, part string) bool {
+			return !s.subject().Up && s.keepsSnapshotFile(part) && !s.survives(part, false)
+		})),
+		"files are damaged": fact(func(s *statement) bool { return !s.subject().Up && s.realFiles(s.id).Killed.Err != nil }),
 		"commit is lost": fact(func(s *statement) bool {
 			n, hard := s.subject(), s.lastReady().Hard
 			return !n.Up && n.Term == hard.Term && uint64(n.Vote) == hard.Vote && savedCommit(s.realFiles(s.id)) < hard.Commit

@@ -209,7 +209,10 @@ func tickLogChecks() checks {
 			return s.hasLostInTick(func(now *view.Node, index uint64) bool { return now.Up && now.Log.Term(index) == s.number(2) })
 		}),
 		"%v has gone down, and has lost its unsaved copy of %s.": fact(func(s *statement) bool {
-			return s.hasLostInTick(func(now *view.Node, index uint64) bool { return !now.Up && now.Log.Last() < index })
+			return s.hasLostInTick(func(now *view.Node, index uint64) bool {
+				isReadable := s.isOfProgram() || s.node(0).Up || s.realFiles(now.ID).Killed.Err == nil
+				return !now.Up && now.Log.Last() < index && isReadable
+			})
 		}),
 		"%v has rejected a MsgApp: its log did not match at index %d.": fact(func(s *statement) bool {
 			return s.anyStep(1, s.at, func(step *view.Step) bool {

@@ -69,18 +69,16 @@ func (t *teller) remains(was, n *view.Node) *say.Text {
 	if was == nil || n.Unknown.Has(view.FactDisk) || n.Unknown.Has(view.FactLog) {
 		return nil
 	}
-	if index := was.Log.Compacted; n.Remains(false).Ignores(index) {
-		return say.New("Snapshot %d/%d is still on the disk of %v, but raft will not use it: the saved commit index is lower.", was.Log.CompactedTerm, index, n.ID)
-	}
-	if savesSnapshot := was.Ready != nil && was.Ready.Snapshot != nil; !was.Up || savesSnapshot { // its log was not the one on its disk
-		return nil
-	}
 	last, change := was.Log.Last(), was.Log.ConfChangeIn(n.Commit+1, was.Applied)
-	switch keepsLog := n.Log.Last() == last && n.Log.Term(last) == was.Log.Term(last); {
-	case !keepsLog && n.Log.Last() < last:
-		return say.New("The disk of %v has its log up to index %d, and the entries after that are lost.", n.ID, n.Log.Last())
-	case !keepsLog: // it has an older log again
+	savesSnapshot := was.Ready != nil && was.Ready.Snapshot != nil // its log was not the one on its disk
+	hasOlderLog := n.Log.Last() > last || n.Log.Last() == last && n.Log.Term(last) != was.Log.Term(last)
+	switch files := n.Remains(false); {
+	case files.Ignores(was.Log.Compacted):
+		return say.New("Snapshot %d/%d is still on the disk of %v, but raft will not use it: the saved commit index is lower.", was.Log.CompactedTerm, was.Log.Compacted, n.ID)
+	case !was.Up, savesSnapshot, hasOlderLog, files.Damaged:
 		return nil
+	case n.Log.Last() < last:
+		return say.New("The disk of %v has its log up to index %d, and the entries after that are lost.", n.ID, n.Log.Last())
 	case n.Commit >= was.Commit || was.Commit > t.Committed.Index:
 		return say.New("The log of %v is safe on its disk.", n.ID)
 	case change != 0:

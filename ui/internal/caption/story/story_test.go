@@ -155,9 +155,9 @@ func TestStoryTellsOfAForgottenCommitIndex(t *testing.T) {
 		"stop 2":                 "The log of n2 is safe on its disk.",
 		"crash 2;put x 1;settle": "",
 		"crash 2;restart 2":      "",
-		"isolate 2;put x 1;settle;heal;until node(2).commit == 5;crash 2":                                      "up to index 4, and the entries after that are lost.",
-		"add 4;until len(node(2).voters) == 4;crash 2":                                                         "it returns to the old members until it learns again that index 5 is committed.",
-		"add 4;until node(2).commit == 5;crash 2":                                                              "it has forgotten that index 5 is committed.",
+		"isolate 2;put x 1;settle;heal;until node(2).commit == 5;crash 2":                                        "up to index 4, and the entries after that are lost.",
+		"add 4;until len(node(2).voters) == 4;crash 2":                                                           "it returns to the old members until it learns again that index 5 is committed.",
+		"add 4;until node(2).commit == 5;crash 2":                                                                "it has forgotten that index 5 is committed.",
 		"crash 3;put x 1;settle;snapshot 1;compact 1 5;restart 3;until ready(3).snapshot != nil;stage 3;crash 3": "but raft will not use it: the saved commit index is lower.",
 		"put a 1;crash 1": "up to index 4, and the entries after that are lost.",
 	} {

@@ -20,7 +20,7 @@ type lostEntries struct {
 
 // lostInCrash returns the end of a node's log that its disk lacks after it has gone down, nil for none or unknown.
 func lostInCrash(was, now *view.Node) *lostEntries {
-	if now.Removed || now.Unknown.Has(view.FactDisk) || now.Unknown.Has(view.FactLog) {
+	if now.Removed || now.Unknown.Has(view.FactDisk) || now.Unknown.Has(view.FactLog) || now.Remains(false).Damaged {
 		return nil
 	}
 	first := was.Log.Entry(now.Log.Last() + 1)

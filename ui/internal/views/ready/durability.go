@@ -53,6 +53,8 @@ func (v *readyView) durability(part view.ReadyPart) (words say.Word, safe bool) 
 		return say.Word("commit is lost"), false
 	case v.node.Down() && part == view.PartSnapshot && v.node.Remains(false).Ignores(v.rd.Snapshot.Index):
 		return say.Word("on disk, but unused"), false
+	case v.node.Down() && part != view.PartHardState && v.node.Remains(false).Damaged: // they can have the part
+		return say.Word("files are damaged"), false
 	case v.node.Down() && l == inProcess:
 		return say.Word("this write is lost"), false
 	case v.node.Down():
