@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -21,7 +22,11 @@ func TestReleasedSessionsOfAProgramKeepTheirSteps(t *testing.T) {
 	if len(sessions) < 2 {
 		t.Fatalf("sessions are missing: %v", sessions)
 	}
-	for _, session := range labtest.Sample(sessions, 8) {
+	sample := labtest.Sample(sessions, 8)
+	for _, session := range sessions {
+		if !slices.Contains(sample, session) && !strings.Contains(session, newestRelease) {
+			continue
+		}
 		dir := t.TempDir()
 		if output, err := exec.Command("tar", "-C", dir, "-xzf", filepath.Dir(session)+"/program.tar.gz").CombinedOutput(); err != nil {
 			t.Fatalf("%v: %s", err, output)

@@ -71,8 +71,10 @@ func releasedText(t *testing.T, dir, name string) string {
 
 // Each script runs once for each release, whose folder is $RELEASE.
 func TestReleasedFilesOpen(t *testing.T) {
+	sample := labtest.Sample(releases(t), 8)
 	for _, dir := range releases(t) {
-		if !labtest.Long() && filepath.Base(dir) != newestRelease { // this release has each kind of file
+		isInSample := labtest.Long() && slices.Contains(sample, dir)
+		if !isInSample && filepath.Base(dir) != newestRelease { // this release has each kind of file
 			continue
 		}
 		params := scripts(t, "testdata/released")

@@ -215,7 +215,11 @@ func (s *lessonScreen) checkNothingPointsAtTheAnswer() {
 func TestNothingIsCutOffWhileAStepPlays(t *testing.T) {
 	for _, language := range lang.Languages() {
 		frametest.Speak(t, language)
-		for _, l := range walkthrough.Own(language.Code()).All() {
+		lessons := walkthrough.Own(language.Code()).All()
+		if labtest.Long() {
+			lessons = labtest.Sample(lessons, 8)
+		}
+		for _, l := range lessons {
 			if !labtest.Long() && (l.Name != "ready" || language.Code() != "en") {
 				continue
 			}

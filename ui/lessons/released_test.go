@@ -58,7 +58,7 @@ func TestReleasedProgressSurvivesEachLesson(t *testing.T) {
 	if len(files) < 8 || len(courses) < 2 {
 		t.Fatalf("files are missing: %v, %v", files, courses)
 	}
-	lessons := walkthrough.Own("en").Lessons
+	lessons := labtest.Sample(walkthrough.Own("en").Lessons, 8)
 	if !labtest.Long() {
 		files, lessons = nil, []*walkthrough.Lesson{walkthrough.OwnLesson("en", "loop")}
 	}

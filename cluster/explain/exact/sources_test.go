@@ -114,8 +114,9 @@ func TestALiteralCompilesWithItsRaftAndHasTheSameValues(t *testing.T) {
 	}
 	_, functions, _ := strings.Cut(string(source), "// values has")
 	functions, _, _ = strings.Cut("// "+functions, "// returned has")
-	for i, module := range []string{"go.etcd.io/etcd/raft/v3", "go.etcd.io/raft/v3", "go.etcd.io/raft/v3"} {
-		readies, s := watchRaft(t), run(t)
+	modules := []string{"go.etcd.io/etcd/raft/v3", "go.etcd.io/raft/v3", "go.etcd.io/raft/v3"}
+	for _, i := range labtest.Sample([]int{0, 1, 2}, 3) {
+		module, readies, s := modules[i], watchRaft(t), run(t)
 		for line := range strings.SplitSeq(clusters[i]+" snapshot=4 catchup=1; "+tour, "; ") {
 			_, _ = s.Do(line)
 		}

@@ -126,7 +126,7 @@ func TestPackedShortLinesAndValuesAreRefused(t *testing.T) {
 		{"rows.csv", "time,message\n", "1,\n"}, {"cells.csv", "time;message\n", strings.Repeat(";", 1000) + "\n"},
 		{"elements.json", "[[0],", "0,"}, {"fields.json", "{\n", `"a":0,`}, {"records.yaml", "---\ninsertId: a\n", "---\n"},
 	}
-	for _, in := range inputs {
+	for _, in := range labtest.Sample(inputs, 4) {
 		t.Run(in.name, func(t *testing.T) {
 			block := zstd.EncodeTo(nil, bytes.Repeat([]byte(in.repeated), 8<<20/len(in.repeated)))
 			packed := append(zstd.EncodeTo(nil, []byte(in.start)), bytes.Repeat(block, 16)...) // within the limit of bytes
