@@ -309,3 +309,15 @@ func TestWindowsThatSaveAtTheSameTimeLoseNothing(t *testing.T) {
 		t.Errorf("%v: the file has the steps %v", err, p.Of(l).Seen)
 	}
 }
+
+func TestADroppedLessonFindsTheProgressUnderItsPath(t *testing.T) {
+	t.Parallel()
+	p, _ := OpenProgress("")
+	l := lesson(t, "## A\n## B\n")
+	p.Set(l, Reached{Step: 1, Solved: map[string]int{"0": 2}})
+	l.droppedKey = keyOfLink(l.ForLink().Source())
+	p.Set(l, Reached{Step: p.Of(l).Step})
+	if r := p.Lessons[l.droppedKey]; r.Step != 1 || r.Moves(0) != 2 {
+		t.Errorf("the progress is %+v", r)
+	}
+}

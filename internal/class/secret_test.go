@@ -337,3 +337,35 @@ func TestAPresenterWithoutAClassPlaysAWithheldSolutionOnlyWithY(t *testing.T) {
 	p.Press("pgup", "Y")
 	p.Shows("show the solution?")
 }
+
+func TestAReloadedLessonKeepsWhatWasShownAndOpensNoOtherTask(t *testing.T) {
+	c, secrets, _ := beginSecretClass(t, "commands")
+	c.teacher.Enter("put k1 done", "settle", "walk secrets.md step 2")
+	c.teacher.Shows("Step 2 zq")
+
+	secrets.steps[0].number = 7 // another goal in the same place
+	secrets.save(t)
+	c.teacher.Enter("walk secrets.md step 2")
+	c.teacher.Shows("Step 7", "need its solution")
+}
+
+func TestAPresenterGetsNoSearchedMoveOfAWithheldTask(t *testing.T) {
+	c, _, _ := beginSecretClass(t)
+	c.teacher.Press("I", "I")
+	c.teacher.Shows("no further hint")
+}
+
+func TestAVoteKeepsItsRightAnswerWhileItsStepIsClosed(t *testing.T) {
+	c, secrets, anna := beginSecretClass(t, "question")
+	c.teacher.Press("Y", "y", "X")
+	anna.follow()
+	anna.choose("this")
+	c.answer(1, anna)
+	secrets.steps[0].number = 7
+	c.lesson = secrets.save(t)
+	c.restart(anna)
+	anna = c.join("anna")
+	c.teacher.Press("X")
+	anna.follow()
+	anna.Shows("1 of 1 question answered right")
+}

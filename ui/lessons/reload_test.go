@@ -67,3 +67,12 @@ func TestLeavingAsksAfterCommandsBeyondTheGoalOfATask(t *testing.T) {
 	p.Press("q")
 	p.Shows("leave without saving?")
 }
+
+func TestTheProgressHasNoRightAnswerThatTheReaderHasNotSeen(t *testing.T) {
+	p := openAtHome(t, 80, 24)
+	p.Paste(testPage + "#" + screentest.LessonLink(plainQuestions) + "&step=2")
+	p.Press("1", " ")
+	if w := walkOf(p.M); len(w.Progress.Of(w.Lesson).RightChoices) != 1 {
+		t.Errorf("the progress is %+v", w.Progress.Of(w.Lesson))
+	}
+}

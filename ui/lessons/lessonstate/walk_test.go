@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
+	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/lang"
@@ -185,4 +186,22 @@ func TestAQuestionWithoutARightOptionIsAnError(t *testing.T) {
 	if err := w.Reached(Location{}, &view.View{}, nil); err == nil || w.Done[question].Right != 0 {
 		t.Errorf("the error is %v, and the result %v", err, w.Done[question])
 	}
+}
+
+func TestAStepThatWasClosedHasNeitherAResultNorASolution(t *testing.T) {
+	t.Parallel()
+	lesson, err := walkthrough.Parse("a.md", "+++\ntitle = 'A'\nlang = 'en'\nminutes = 1\n+++\n"+
+		strings.Repeat("## T\n~~~raft\nsettle\n~~~\n~~~task\nElect.\nstudent\nexpect leader != 0\nsolution:\nrun 30\n~~~\n", 2)+"## Q\n~~~question\nQ?\n- [x] a\n- b\n~~~\n")
+	if err != nil {
+		t.Fatal(err)
+	}
+	progress, _ := walkthrough.OpenProgress("")
+	w := New(lesson.For(walkthrough.Audience{Withholds: true}), progress, nil, nil)
+	w.Begin(Location{Branch: "main"})
+	goTo(t, w, Position{3, false})
+	progress.Set(lesson, walkthrough.Reached{Seen: []int{2}, Solved: map[string]int{"0": 1}})
+	w.Answers[2] = 1
+	w.OpenSolved()
+	end, _ := w.Place(Position{3, false})
+	equal(t, "false []", w.IsMissed(2), w.SolutionsBefore(end, []session.Branch{{Name: "main"}}))
 }
