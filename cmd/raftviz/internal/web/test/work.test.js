@@ -73,11 +73,11 @@ test("a dropped lesson keeps its answers after a reload and another drop, also w
   await drop(page, [file]);
   await answer(page, 1, "2");
   await page.reload();
-  await shows(page, /── 1 of 2[^]*✗ +2 +no/);
+  await shows(page, /── 1 of 2[^]*▸ 2 no/);
   await page.keyboard.press("q");
   await shows(page, home);
   await drop(page, [file]);
-  await shows(page, /── 1 of 2[^]*✗ +2 +no/);
+  await shows(page, /── 1 of 2[^]*▸ 2 no/);
 
   await page.keyboard.press("Space");
   await answer(page, 2, "1");
