@@ -209,8 +209,8 @@ func TestASessionThatIsHandedInCanBeGraded(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if r := goal.Run(filepath.Join(dir, "anna-li.raft"), t.TempDir(), 10_000); !r.Reached {
-		t.Errorf("the result is %+v", r)
+	if r, err := goal.Grade(filepath.Join(dir, "anna-li.raft"), 10_000); err != nil || !r.Reached {
+		t.Errorf("%v: the result is %+v", err, r)
 	}
 }
 
