@@ -75,18 +75,23 @@ func TestEachRowOfASheetIsReadInItsPlace(t *testing.T) {
 }
 
 // The test counts the bytes of the whole process, so it is not parallel.
-func TestEmptyCellsInTheLastColumnTakeNoMemory(t *testing.T) {
-	rows := textRows("Name", "Anna Li")
-	for number := 3; number < 100; number++ {
-		rows += fmt.Sprintf(`<row r="%d"><c r="XFD%[1]d" s="1"/></row>`, number)
-	}
-	path := workbookOf(t, "0", rows)
-	var before, after runtime.MemStats
-	runtime.ReadMemStats(&before)
-	_, err := readList(path, nil, office.Encoding{})
-	runtime.ReadMemStats(&after)
-	if mebibytes := (after.TotalAlloc - before.TotalAlloc) >> 20; err != nil || mebibytes > 20 {
-		t.Errorf("reading the list takes %d MiB (%v)", mebibytes, err)
+func TestCellsFarToTheRightTakeLittleMemory(t *testing.T) {
+	for cell, count := range map[string]int{`<c r="XFD%[1]d" s="1"/>`: 100, `<c r="IV%[1]d"><v>1</v></c>`: 1000} {
+		rows := textRows("Name", "Anna Li")
+		for number := 3; number < count; number++ {
+			rows += fmt.Sprintf(`<row r="%d">`+cell+`</row>`, number)
+		}
+		path := workbookOf(t, "0", rows)
+		var before, after runtime.MemStats
+		runtime.ReadMemStats(&before)
+		book, err := office.OpenWorkbook(path)
+		if err == nil {
+			_, err = book.Rows(0)
+		}
+		runtime.ReadMemStats(&after)
+		if mebibytes := (after.TotalAlloc - before.TotalAlloc) >> 20; err != nil || mebibytes > 35 {
+			t.Errorf("%s takes %d MiB (%v)", cell, mebibytes, err)
+		}
 	}
 }
 

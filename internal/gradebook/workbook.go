@@ -1,6 +1,7 @@
 package gradebook
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -52,11 +53,14 @@ func recordsInSheet(book *office.Workbook, sheet int) (records []record, _ error
 	rows, err := book.Rows(sheet)
 	width := 0
 	for _, cells := range rows {
-		width = max(width, len(cells))
+		for column := range cells {
+			width = max(width, column+1)
+		}
 	}
 	for i, cells := range rows {
 		r := record{cells: make([]string, width), line: i + 1}
-		for column, c := range cells {
+		for _, column := range slices.Sorted(maps.Keys(cells)) {
+			c := cells[column]
 			value, other := cleanCell(c.Value), c.Shown
 			if isPlainID(other) && !isPlainID(value) { // 789 alone could number the rows
 				value, other = other, ""

@@ -104,8 +104,8 @@ func WriteTable(path string, rows [][]any) (err error) {
 	return disk.CreateOutput(path, data.Bytes())
 }
 
-// Rows returns the cells of the sheet with this index in Sheets. rows[0] is row 1.
-func (w *Workbook) Rows(index int) ([][]Cell, error) {
+// Rows returns the cells with a value of the sheet with this index in Sheets, by their column from 0. rows[0] is row 1.
+func (w *Workbook) Rows(index int) ([]map[int]Cell, error) {
 	stored, err := w.texts(w.Sheets[index], excelize.Options{RawCellValue: true})
 	if err != nil {
 		return nil, err
@@ -118,29 +118,32 @@ func (w *Workbook) Rows(index int) ([][]Cell, error) {
 	if _, err := w.file.SearchSheet(w.Sheets[index], "\x00"); errors.As(err, new(*xml.SyntaxError)) {
 		return nil, err
 	}
-	rows := make([][]Cell, len(stored))
+	rows := make([]map[int]Cell, len(stored))
 	for i, values := range stored {
-		texts := append(shown[i], make([]string, len(values))...) // a format can hide a value
+		rows[i] = map[int]Cell{}
 		for column, value := range values {
-			rows[i] = append(rows[i], cellOf(value, texts[column]))
+			rows[i][column] = cellOf(value, shown[i][column])
 		}
 	}
 	return rows, nil
 }
 
 // texts returns the first maxRows rows of a sheet. It is an error if a later one has a value.
-func (w *Workbook) texts(sheet string, o excelize.Options) (texts [][]string, _ error) {
+func (w *Workbook) texts(sheet string, o excelize.Options) (texts []map[int]string, _ error) {
 	rows, err := w.file.Rows(sheet)
 	if err != nil {
 		return nil, err
 	}
 	for size := 0; rows.Next(); {
-		values, err := rows.Columns(o)
+		cells, err := rows.Columns(o)
 		if err != nil {
 			return nil, err
 		}
-		values = slices.Clone(values[:min(len(values), maxColumns)])
-		for _, value := range values {
+		values := map[int]string{}
+		for column, value := range cells[:min(len(cells), maxColumns)] {
+			if value != "" {
+				values[column] = value
+			}
 			size += len(value) // many cells can share one long string
 		}
 		switch isFull := len(texts) == maxRows; {
