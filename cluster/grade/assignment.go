@@ -76,7 +76,7 @@ func (a Assignment) try(path, text string, isNamed bool, steps int) (t trial, er
 	}
 	t.literalFit = fit
 	if !isMarked && fit <= 0 {
-		if t.copied, err = sub.adoptSetup(start, a.Setup.Lines); err != nil {
+		if t.copied, err = sub.adoptSetup(start, a.Setup.Lines, on.View()); err != nil {
 			return t, err
 		}
 		moves, fit = sub.findMoves(saved.Lines, a.Setup.Lines)

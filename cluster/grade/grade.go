@@ -104,12 +104,21 @@ func (g *Goal) Grade(path string, steps int) (best Result, err error) {
 
 func (g *Goal) gradeSection(path, text string, steps int) (r Result, err error) {
 	start, sub, err := g.read(path, text)
-	defer sub.addDoubts(&r)
+	defer func() { sub.addDoubts(&r) }()
 	if err != nil {
 		return g.Failed(path, describe(err)), ofMachine(err)
 	}
 	var moves []command.Command
 	r, err = g.gradeMoves(path, start, func(on *session.Session) error {
+		if _, err := sub.adoptSetup(start, g.setup, on.View()); err != nil {
+			return err
+		}
+		if setup, own := acting(g.setup), acting(sub.lines); countCopied(own, setup) == len(setup) {
+			sub.lines = own[len(setup):] // a student copies the setup to try the script with `raftviz run`
+		}
+		if err := g.check(path, sub.lines); err != nil {
+			return refusal{err}
+		}
 		stopped := runStudent(on, path, sub.lines, steps, func(c command.Command) error {
 			moves = append(moves, c)
 			return run(on, c)
@@ -204,7 +213,7 @@ func describe(err error) error {
 }
 
 // read returns the command that starts the cluster, and the student's commands. It returns an error if the goal does
-// not allow one of them.
+// not allow that cluster.
 func (g *Goal) read(path, text string) (start command.Command, sub submission, err error) {
 	sub, err = parseSubmission(path, text, g.cluster)
 	if err != nil {
@@ -219,13 +228,7 @@ func (g *Goal) read(path, text string) (start command.Command, sub submission, e
 			return start, sub, &script.Error{Name: path, Line: sub.start.Number, Err: say.Errorf("cluster: the goal does not allow another value of %s", setting)}
 		}
 	}
-	if _, err := sub.adoptSetup(start, g.setup); err != nil {
-		return start, sub, err
-	}
-	if setup, own := acting(g.setup), acting(sub.lines); countCopied(own, setup) == len(setup) {
-		sub.lines = own[len(setup):] // a student copies the setup to try the script with `raftviz run`
-	}
-	return start, sub, g.check(path, sub.lines)
+	return start, sub, nil
 }
 
 // check returns an error for the first command that the goal does not allow.
@@ -293,8 +296,8 @@ func run(on *session.Session, c command.Command) error {
 	}
 }
 
-// refusal is the error for a loop in Go that raftviz does not load, or does not run to its end. The checks would judge
-// another loop, so the student gets no points.
+// refusal is an error after which the student gets no points: a forbidden command, or a loop in Go that raftviz does not
+// load or run to its end. The checks would judge another loop.
 type refusal struct{ error }
 
 func (r refusal) Unwrap() error { return r.error }

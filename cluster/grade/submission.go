@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"math"
 	"os"
 	"reflect"
 	"regexp"
@@ -124,25 +123,24 @@ func (sub submission) addDoubts(r *Result) {
 	}
 }
 
-// adoptSetup puts a setup in the place of a copy that has other commands, but reaches the same state. If the copy reaches
-// another state, it sets otherSetup. copied is the number of commands up to the first difference.
-func (sub *submission) adoptSetup(start command.Command, setup []script.Line) (copied int, err error) {
+// adoptSetup puts a setup in the place of a copy that has other commands, but reaches the same state, want. If the copy
+// reaches another state, it sets otherSetup. copied is the number of commands up to the first difference.
+func (sub *submission) adoptSetup(start command.Command, setup []script.Line, want *view.View) (copied int, err error) {
 	lines, setup := acting(sub.lines), acting(setup)
 	copied = countCopied(lines, setup)
 	const minCopied = 2 // many solutions begin with "settle", as most setups do
 	if copied == min(len(lines), len(setup)) || sub.start == nil && copied < minCopied {
 		return copied, nil
 	}
-	want, steps, wantErr := statesAfter(start, setup, math.MaxInt)
-	got, _, err := statesAfter(start, lines, steps)
-	for i, state := range slices.Backward(got) {
-		if wantErr == nil && state.Step == steps && reflect.DeepEqual(record.Of(state), record.Of(want[len(want)-1])) {
+	states, err := statesAfter(start, lines, want.Step)
+	for i, state := range slices.Backward(states) {
+		if state.Step == want.Step && reflect.DeepEqual(record.Of(state), record.Of(want)) {
 			sub.lines = slices.Concat(setup, lines[i+1:])
 			return copied, nil
 		}
 	}
 	sub.otherSetup = fmt.Sprintf("line %d: the setup has %q here; a copy of it must reach the same state", lines[copied].Number, setup[copied].Command)
-	return copied, cmp.Or(ofMachine(wantErr), ofMachine(err))
+	return copied, ofMachine(err)
 }
 
 // countCopied returns the number of first lines that repeat those of a setup.
@@ -158,11 +156,11 @@ func countCopied(lines, setup []script.Line) int {
 }
 
 // statesAfter runs lines on a new cluster up to the first error, and returns the state after each.
-func statesAfter(start command.Command, lines []script.Line, maxSteps int) (states []*view.View, steps int, err error) {
+func statesAfter(start command.Command, lines []script.Line, maxSteps int) (states []*view.View, err error) {
 	on := session.New("")
 	defer func() { err = cmp.Or(on.Close(), err) }()
 	if _, err := on.Run(start); err != nil {
-		return nil, 0, err
+		return nil, err
 	}
 	err = runStudent(on, "", lines, maxSteps, func(c command.Command) error {
 		if c.File() != "" {
@@ -172,7 +170,7 @@ func statesAfter(start command.Command, lines []script.Line, maxSteps int) (stat
 		states = append(states, on.View())
 		return err
 	})
-	return states, on.At(), err
+	return states, err
 }
 
 // checkFile returns an error if a command of the script at path would read a file that is not the student's.
