@@ -83,6 +83,27 @@ func TestACopyOfASetupWithACrashCanReachItsState(t *testing.T) {
 	}
 }
 
+func TestMovesThatReachTheSetupOfAnotherTaskKeepTheirPoint(t *testing.T) {
+	t.Parallel()
+	const down2, down3 = " => student; expect !node(2).up", " => student; expect !node(3).up"
+	for file, tasks := range map[string]Assignments{
+		"cluster nodes=3; settle; crash 2; tick 1; tick 1; tick 3": lessonOf(t, "settle"+down2, "settle; crash 2; tick 1 2"+down3),
+		"cluster nodes=3; settle; tick 1; tick 1; crash 2":         lessonOf(t, "tick 3"+down2, "settle; tick 1 2"+down3),
+	} {
+		if marks, err := tasks.Grade(write(t, file), 1000); err != nil || describeMarks(marks...) != "1:1" {
+			t.Errorf("%s: the marks are %q (%v)", file, describeMarks(marks...), err)
+		}
+	}
+}
+
+func TestACopyOfASetupReadsNoFile(t *testing.T) {
+	t.Parallel()
+	s := parse(t, "cluster; loop all other.go")
+	if _, err := statesAfter(s.Lines[0].Command, s.Lines[1:], 10); !errors.Is(err, errors.ErrUnsupported) {
+		t.Errorf("the error is %v", err)
+	}
+}
+
 func TestAMoveIsNotTakenForASetupWithAsManySteps(t *testing.T) {
 	t.Parallel()
 	goal := open(t, "cluster nodes=3\nslow-disk 1 5\nstudent\nrun 30\nexpect leader == 2")
