@@ -260,6 +260,14 @@ func TestThePresenterLearnsWhatTheStepAfterATaskShows(t *testing.T) {
 	}
 }
 
+func TestTheFooterOfAFullSlideSaysThatXGoesOnFromTheSolution(t *testing.T) {
+	presenter, _ := openClassOfOne(t, "members")
+	presenter.Enter("walk members step 15")
+	if rows := strings.Split(presenter.M.View(), "\n"); !strings.Contains(rows[len(rows)-1], "X go on from the solution") {
+		t.Errorf("the screen is\n%s", presenter.M.View())
+	}
+}
+
 func TestAnOldErrorDoesNotReturnAfterALesson(t *testing.T) {
 	_, s := beginExam(t)
 	s.leaveOwnScreens()

@@ -176,7 +176,11 @@ func (l *lessonMode) FirstKeys(m *screen.Model, ofLesson []frame.Hint) (keys []f
 	keys = l.hints(m, ofLesson)
 	if l.AwaitsMove(m) && !l.walk.Attempt.Reached {
 		isOther := func(h frame.Hint) bool { return h.Action != keyaction.LessonNext.Name() }
-		return append(slices.DeleteFunc(keys, isOther), l.moveHints(m)...), false
+		keys = slices.DeleteFunc(keys, isOther)
+		if m.Role().Rights().Presents && l.goesOnFromSolution() { // a slide can lack the row of the task's keys
+			keys = append(keys, frame.Hint{Key: m.KeyOf(keyaction.LessonSkip), Does: m.Within("key", "go on from the solution"), Action: keyaction.LessonSkip.Name()})
+		}
+		return append(keys, l.moveHints(m)...), false
 	}
 	if m.Away() && l.walk.Presents != nil {
 		return slices.Concat(keys[:min(1, len(keys))], m.Hints(freePlayKeys...)), false
