@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+
+	"raftviz/cluster/say"
 )
 
 // This file makes the lesson that an audience may have. Links, handouts and screens get no other.
@@ -76,14 +78,22 @@ func (l *Lesson) ForLink() *Lesson { return l.For(Audience{Withholds: l.Withhold
 // steps. Nothing of it may be shown.
 func (l *Lesson) Whole() *Lesson { return cmp.Or(l.whole, l) }
 
-// BuildsOn reports whether later steps need the cluster after the solution of a step's task.
+// BuildsOn reports whether later steps need the cluster after the solution of a step's task, or quote that solution.
 func (l *Lesson) BuildsOn(task int) bool {
-	for _, s := range l.Whole().Steps[task+1:] {
-		if len(s.Lines) > 0 || s.Question != nil || s.Task != nil {
+	steps := l.Whole().Steps
+	for _, s := range steps[task+1:] {
+		isOnlyText := len(s.Lines) == 0 && s.Question == nil && s.Task == nil
+		if !isOnlyText || s.quotes(steps[task].ActsAfterSetup()) {
 			return !s.StartsCluster()
 		}
 	}
 	return false
+}
+
+// quotes reports whether the text of a step has one of the commands. A command of one word can be a part of any sentence.
+func (s *Step) quotes(commands []string) bool {
+	texts := say.Each(slices.Concat(s.Before, s.After), Block.String)
+	return slices.ContainsFunc(commands, func(c string) bool { return strings.Contains(c, " ") && contains(texts, c) })
 }
 
 // lastLineOf returns the number of the last line of a step.

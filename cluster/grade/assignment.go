@@ -112,10 +112,12 @@ func (a Assignment) judge(on *session.Session, path string, moves submission, st
 	if err != nil {
 		return Result{}, err
 	}
+	ran := 0
 	stopped := runStudent(on, path, moves.lines, steps, func(c command.Command) error {
 		if attempt.Standing().Reached {
 			return nil
 		}
+		ran++
 		if err := checkFile(c, path); err != nil {
 			return err
 		}
@@ -127,6 +129,9 @@ func (a Assignment) judge(on *session.Session, path string, moves submission, st
 	r := Result{File: path, Of: 1, Missing: []Missing{}}
 	if s := attempt.Standing(); s.Reached {
 		r.Reached, r.Points, r.Moves = true, 1, s.Moves
+		if ran > 0 {
+			r.solvedInLine = acting(moves.lines)[ran-1].Number
+		}
 		return r, nil
 	}
 	r.Missing = attempt.missing()

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
@@ -30,15 +31,36 @@ func (all Assignments) Grade(path string, steps int) (marks []Mark, err error) {
 	if err != nil {
 		return []Mark{unassigned(path, err)}, ofMachine(err)
 	}
-	isSolved := func(m Mark) bool {
-		return slices.ContainsFunc(marks, func(earlier Mark) bool { return earlier.Reached && earlier.Index == m.Index })
-	}
 	for _, section := range sectionsOf(text) {
-		more, err := all.gradeSection(path, section, steps)
+		more, err := all.gradeWithRest(path, section, steps, len(all))
 		if err != nil {
 			return nil, err
 		}
-		marks = append(marks, slices.DeleteFunc(more, isSolved)...)
+		linesAbove := len(section) - len(strings.TrimLeft(section, "\n"))
+		for _, m := range more {
+			makesNeedless := func(earlier Mark) bool {
+				isComment := !m.Reached && 0 < linesAbove && linesAbove < earlier.solvedInLine // the heading is inside a solution
+				return earlier.Reached && (earlier.Index == m.Index || isComment)
+			}
+			if !slices.ContainsFunc(marks, makesNeedless) {
+				marks = append(marks, m)
+			}
+		}
+	}
+	return marks, nil
+}
+
+// gradeWithRest is gradeSection, and adds the tasks that the commands below a solution solve, in at most so many attempts.
+func (all Assignments) gradeWithRest(path, text string, steps, attempts int) ([]Mark, error) {
+	marks, err := all.gradeSection(path, text, steps)
+	if err != nil || attempts == 1 {
+		return marks, err
+	}
+	for _, rest := range restsOf(text, marks[0].solvedInLine) {
+		more, err := all.gradeWithRest(path, rest, steps, attempts-1)
+		if err != nil || anySolved(more) {
+			return append(marks, more...), err
+		}
 	}
 	return marks, nil
 }

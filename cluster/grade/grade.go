@@ -53,6 +53,8 @@ type Result struct {
 	SawSolution bool `json:"sawSolution,omitempty"`
 	// TaskChanged is set if the task had another setup or goal when the file was saved.
 	TaskChanged bool `json:"taskChanged,omitempty"`
+	// solvedInLine is the line of the command that has solved the task.
+	solvedInLine int
 }
 
 // Causes returns Doubt, and Error if it can have cost points.

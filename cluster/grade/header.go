@@ -58,7 +58,7 @@ func (h Header) Above(saved string) string { return session.WithHeader(saved, h.
 var (
 	checksums  = regexp.MustCompile(`^([0-9a-f]{8})-([0-9a-f]{8})$`)
 	headerLine = regexp.MustCompile(`^# ?(\w+) ?[:：] ?(.*)$`)
-	firstWord  = regexp.MustCompile(`^[\s\pZ:：]*([^\s\pZ;；]*)`)
+	firstWord  = regexp.MustCompile(`^[\s\pZ:：›]*([^\s\pZ;；]*)`)
 )
 
 // ParseHeader reads the comments above the first command of a script. It ignores those that it does not know.

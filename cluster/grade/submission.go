@@ -41,6 +41,22 @@ func ReadHeader(path string) Header {
 // sectionStart matches the command "cluster" as its group, the first line of a header, and a heading such as "Task 2".
 var sectionStart = regexp.MustCompile(`(?i)^[\s\pZ:：]*(cluster)\b|^[^\pL\d]*(?:lesson ?[:：]|(?:task|任务)[^\pL\d]*\d)`)
 
+// restsOf returns the texts that can be a further attempt below a line: from the next gap or comment on, and from the next
+// line on. A saved session has none.
+func restsOf(text string, line int) (rests []string) {
+	if line == 0 || strings.Contains(text, pin.EndMark) {
+		return nil
+	}
+	below := strings.SplitAfter(text, "\n")[line:]
+	gap := slices.IndexFunc(below, func(l string) bool { return !beginsWithCommand(l) })
+	for _, start := range slices.Compact([]int{max(gap, 0), 0}) {
+		if slices.ContainsFunc(below[start:], beginsWithCommand) {
+			rests = append(rests, strings.Repeat("\n", line+start)+strings.Join(below[start:], ""))
+		}
+	}
+	return rests
+}
+
 // sectionsOf returns the text of each attempt in a student's file. It goes on to the next cluster, because a heading can be
 // a mere comment. Empty lines above it keep the numbers of its lines, unless it is a saved session, whose pins have its own.
 func sectionsOf(text string) []string {

@@ -28,7 +28,7 @@ func TestATypedFileGetsTheMarksOfACleanOne(t *testing.T) {
 		{"Add a crash\ncrash 2", "1:1", "title: line 1: Add: "},
 		{"Anna Li\ntick 1", noTask, `title: line 1: unknown command "Anna"`},
 		{"crash 2\nThank you!", "1:1", ""},
-		{"crash 2\nThe other one:\nstop 3", "1:1", `ends before its last command: line 2: unknown command "The"`},
+		{"crash 2\nThe other one:\nstop 3", "1:1, 2:1", `ends before its last command: line 2: unknown command "The"`},
 		{"crash 2; cluster nodes=3; stop 3", "1:1", "ends before its last command: line 1: cluster: "},
 		{"crash 2\n" + elected + "stop 3", "1:1, 2:1", ""},
 		{"crash 2\n\u00a0:Cluster nodes=3; settle; campaign 1; settle\nsettel", `1:1, 2:0 -expect !node(3).up line 3: unknown command "settel"; did you mean settle?`, "line 3"},
@@ -45,6 +45,11 @@ func TestATypedFileGetsTheMarksOfACleanOne(t *testing.T) {
 		{"cluster nodes=3\nsettle\nsettle\ncampaign 1\nsettle\ntick 1", "2:0 -expect !node(3).up", ""},
 		{elected + "put x 2\nsettle\ncrash 2", "2:0 -expect !node(3).up line 7: crash: the goal does not allow this command", "as task 1: " + otherCopy},
 		{"settle\ntick 1", noTask, "solves no task"},
+		{"crash 2\nstop 3", "1:1, 2:1", ""},
+		{"# 1\ncrash 2\ncrash 1\n\n# Exercise 2\nstop 3", "1:1, 2:1", ""},
+		{"# Task 1\ntick 1\n# task 1 needs a crash now\ncrash 2\ntick 1", "1:1", ""},
+		{"# Task 2\nput y 1\nsettle\n# task 2 needs the key\nstop 3", "2:1", ""},
+		{"› tick 1\n › crash 2", "1:1", ""},
 	} {
 		marks, err := tasks.Grade(write(t, tt.file), 1000)
 		doubt := ""
@@ -54,6 +59,15 @@ func TestATypedFileGetsTheMarksOfACleanOne(t *testing.T) {
 		if got := describeMarks(marks...); err != nil || got != tt.want || !strings.Contains(doubt, tt.doubt) || tt.doubt == "" && doubt != "" {
 			t.Errorf("%q: the marks are %q (%v), with the doubt %q", tt.file, got, err, doubt)
 		}
+	}
+}
+
+func TestACommentInsideASolutionIsNoFailedAttempt(t *testing.T) {
+	t.Parallel()
+	tasks := lessonOf(t, "settle => student; expect !node(2).up && !node(3).up", "settle => student; expect !node(1).up")
+	marks, err := tasks.Grade(write(t, "crash 2\n# task 1 needs another crash\ncrash 3"), 1000)
+	if got := describeMarks(marks...); err != nil || got != "1:1" {
+		t.Errorf("the marks are %q (%v)", got, err)
 	}
 }
 

@@ -181,9 +181,10 @@ func countSavedLines(text string) int {
 	return strings.Count(text[:end+1], "\n")
 }
 
-// withoutPrompt removes the colon with which users begin a command on the screen.
+// withoutPrompt removes the colon with which users begin a command on the screen, or the sign that the screen shows before it.
 func withoutPrompt(line string) string {
-	return strings.TrimPrefix(strings.TrimPrefix(strings.TrimLeftFunc(line, unicode.IsSpace), ":"), "：")
+	line = strings.TrimPrefix(strings.TrimLeftFunc(line, unicode.IsSpace), "›")
+	return strings.TrimPrefix(strings.TrimPrefix(line, ":"), "：")
 }
 
 // needsCluster reports whether the line runs on a cluster. If there is none yet, raftviz first

@@ -156,5 +156,7 @@ func whySkipped(goal, file string, entry fs.DirEntry) string {
 			title++
 		}
 	}
-	return "it does not end in .raft, and does not begin with a command"
+	return beginsWithText
 }
+
+const beginsWithText = "it does not end in .raft, and does not begin with a command"

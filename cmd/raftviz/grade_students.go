@@ -156,13 +156,14 @@ func (names teachersNames) nameStudents(files []homework) gradebook.Class {
 	return class
 }
 
-// doubtUnread gives a doubt to each skipped file of a listed student who has no graded one, because it can contain their work.
+// doubtUnread gives a doubt to each skipped file of a listed student that can contain their work: a text, or any file if they
+// have no graded one.
 func (names teachersNames) doubtUnread(unread []*homework, authors []string) {
 	if names.people == nil || unread == nil {
 		return
 	}
 	for i, student := range names.classOf(say.Each(unread, (*homework).authorship)).Authors {
-		if student != "" && !slices.Contains(authors, student) {
+		if student != "" && (unread[i].skipped == beginsWithText || !slices.Contains(authors, student)) {
 			unread[i].doubt = gradebook.Doubt{Reason: unread[i].skipped, Students: []string{student}}
 		}
 	}

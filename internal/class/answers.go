@@ -102,11 +102,11 @@ func (h *Hall) solveHomework() {
 	}
 }
 
-// countVotes freezes and judges each vote but the open one, so that the list of the scores has it.
+// countVotes freezes and judges each vote that the presenter has left behind, so that the list of the scores has it.
 func (h *Hall) countVotes() {
-	open := h.openVote()
+	at := h.presented.get().position
 	for q, p := range h.votes.copyVoted() {
-		if isOpen := open.Lesson != nil && q == (asked{open.Lesson.Key(), open.Step}); !isOpen {
+		if q.Lesson != at.Lesson || q.Step < at.Step {
 			h.votes.setOutcome(q, outcome{isFrozen: true, right: cmp.Or(h.findRight(q), p.right)})
 		}
 	}

@@ -32,6 +32,17 @@ func TestAVoteCountsAlthoughItsAnswerWasNeverShown(t *testing.T) {
 	}
 }
 
+func TestTheListOfScoresLeavesAVoteOpenThatThePresenterHasNotPassed(t *testing.T) {
+	c := beginSavedClass(t, pollLesson(t))
+	anna := c.join("anna")
+	c.showStep(anna, 2)
+	anna.Press("2")
+	c.teacher.Press("backspace", "A", "n", "esc")
+	c.showStep(anna, 2)
+	anna.Press("1")
+	anna.Shows("you chose answer 1")
+}
+
 const plainText = "+++\ntitle = 'Plain'\nlang = 'en'\nminutes = 1\n+++\n## Quorum\n" +
 	"```question\nWho counts for the quorum?\n- learners\n- [x] voters\n- clients\n- nobody\n```\n"
 

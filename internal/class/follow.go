@@ -248,9 +248,5 @@ func (f *follows) copyCluster(m *screen.Model) {
 		m.Open(screen.Options{Commands: append([]string{command.Setup(seen.reader.Settings()).Full()}, seen.commands...)})
 		return
 	}
-	own := lessons.CopyOf(f.walk)
-	if f.student != 0 || seen.student != 0 { // another student's solutions open nothing
-		own.Lesson = own.Lesson.Whole()
-	}
-	m.Open(lessons.Show(own))
+	m.Open(lessons.Show(lessons.CopyOf(f.walk)))
 }

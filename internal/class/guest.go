@@ -64,7 +64,8 @@ type guest struct {
 	// firstDisplay is the terminal of the first connection.
 	firstDisplay display.Display
 	// stage shows the guest's own cluster to the presenter. It is nil while the guest has none.
-	stage published[*stage]
+	stage     published[*stage]
+	classCopy classCopy
 	// saving delays the file of their place.
 	saving saveDelay
 	// known is the slide of the presenter that the guest has seen.
@@ -176,7 +177,7 @@ func (g *guest) Updated(s *screen.Screens, msg tea.Msg) tea.Cmd {
 	if size, ok := msg.(tea.WindowSizeMsg); ok {
 		g.width = size.Width
 	}
-	if now, ok := stageOf(s.Top(), g.following[s.Top()]); ok && !g.hall.isClosedToClass(now) {
+	if now, ok := stageOf(s.Top(), g.following[s.Top()]); ok && g.classCopy.adapt(&now, g.hall.presented.get().position.Known) {
 		now.publish(&g.stage)
 	}
 	g.Worked(s.Top())

@@ -316,8 +316,8 @@ func TestNobodyGetsTheStepsThatAStudentsSolutionHasOpened(t *testing.T) {
 	ben.openStep(1)
 	ben.Shows("solve the task first")
 	for _, user := range []*program{c.teacher, ben.program} {
-		if user.Lacks("Step 2"); strings.Contains(findMarker(user), "put zq") {
-			t.Errorf("the solution is in %s", findMarker(user))
+		if where := findMarker(user); where != "" {
+			t.Errorf("a secret is in %s", where)
 		}
 	}
 }
@@ -347,6 +347,26 @@ func TestAReloadedLessonKeepsWhatWasShownAndOpensNoOtherTask(t *testing.T) {
 	secrets.save(t)
 	c.teacher.Enter("walk secrets.md step 2")
 	c.teacher.Shows("Step 7", "need its solution")
+}
+
+func TestATextThatQuotesASolutionIsClosed(t *testing.T) {
+	for text, isClosed := range map[string]bool{"So `campaign 2` wins.": true, "Let it settle, and campaign 20 times.": false} {
+		_, s := beginExam(t, "```raft\nput x 1\nsettle\n```\nDone.", text)
+		if s.Press("X"); strings.Contains(s.M.View(), "Afterwards") == isClosed {
+			t.Errorf("after a task, the step %q gives\n%s", text, s.M.View())
+		}
+	}
+}
+
+func TestTheProjectorGetsAStudentsSolutionWithoutTheTextBelowTheTask(t *testing.T) {
+	c, _, anna := beginSecretClass(t)
+	anna.Press("a")
+	anna.Enter("put k1 done", "settle")
+	anna.Shows("The trick is zq.")
+	c.teacher.Press("A", "down", "enter")
+	if c.teacher.Shows("student 1", "Solved in"); findMarker(c.teacher) != "" {
+		t.Errorf("a secret is in %s", findMarker(c.teacher))
+	}
 }
 
 func TestAPresenterGetsNoSearchedMoveOfAWithheldTask(t *testing.T) {
