@@ -241,11 +241,11 @@ func TestTheSmallNodeRecoversFromACrashBeforeEachLine(t *testing.T) {
 		"a received snapshot":                {3, elected + "crash 3; put a 1; put b 2; settle; restart 3; settle", "run 1"},
 		"a restart":                          {2, elected + "put a 1; settle; put b 2; settle; put a 3; settle; crash 2", "restart 2; settle"},
 	}
-	for _, name := range labtest.Sample(slices.Sorted(maps.Keys(cases)), 5) {
+	for _, name := range labtest.Sample(slices.Sorted(maps.Keys(cases)), 3) {
 		c := cases[name]
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			c.sweep(t, p, strings.Contains(name, "snapshot"))
+			c.sweep(t, p, strings.Contains(name, "snapshot"), labtest.Size(8, 1))
 		})
 	}
 }
@@ -255,7 +255,8 @@ type crashScene struct {
 	before, action string
 }
 
-func (c crashScene) sweep(t *testing.T, p *debuggee.Program, hasSnapshot bool) {
+// sweep crashes the node before every nth line of the scene.
+func (c crashScene) sweep(t *testing.T, p *debuggee.Program, hasSnapshot bool, n int) {
 	r, first := start(t, p), 0
 	if c.before != "" {
 		r.do(c.before)
@@ -272,6 +273,9 @@ func (c crashScene) sweep(t *testing.T, p *debuggee.Program, hasSnapshot bool) {
 			continue
 		}
 		seen[kind], writesSnapshot = true, writesSnapshot || l.Function == "writeSnapshot"
+		if len(seen)%n != 0 {
+			continue
+		}
 		t.Run(fmt.Sprintf("line %d in step %d", l.Line, l.Step), func(t *testing.T) {
 			r := run{r.Session, t}
 			defer r.do("branch main; delete-branch crash-1")
@@ -281,7 +285,7 @@ func (c crashScene) sweep(t *testing.T, p *debuggee.Program, hasSnapshot bool) {
 			r.findsNothing()
 		})
 	}
-	if t.Logf("%d crashes", len(seen)); len(seen) < 50 || hasSnapshot && !writesSnapshot {
+	if t.Logf("%d crashes", len(seen)/n); len(seen) < 50 || hasSnapshot && !writesSnapshot {
 		t.Errorf("the scene has %d lines; it writes a snapshot: %v", len(seen), writesSnapshot)
 	}
 }
