@@ -311,9 +311,9 @@ func narratorCrashChecks() checks {
 			isForgotten := savedCommit(s.realFiles(s.nodeID(0))) < s.number(1) && s.whileUp(s.nodeID(0)).Commit >= s.number(1)
 			return keepsItsLog(s) && isForgotten && s.replaysToOtherMembers(s.nodeID(0))
 		}),
-		"Snapshot %d/%d is still on the disk of %v, but raft will not use it: the saved commit index is lower.": fact(func(s *statement) bool {
-			files := s.realFiles(s.nodeID(2))
-			return !s.node(2).Up && hasSnapshotFile(files, s.number(0), s.number(1)) && savedCommit(files) < s.number(1)
+		"The snapshot at index %d is still on the disk of %v, but raft will not use it: the saved commit index is lower.": fact(func(s *statement) bool {
+			files, index := s.realFiles(s.nodeID(1)), s.number(0)
+			return !s.node(1).Up && hasSnapshotFile(files, s.whileUp(s.nodeID(1)).Log.Term(index), index) && savedCommit(files) < index
 		}),
 	}
 }

@@ -74,7 +74,7 @@ func (t *teller) remains(was, n *view.Node) *say.Text {
 	hasOlderLog := n.Log.Last() > last || n.Log.Last() == last && n.Log.Term(last) != was.Log.Term(last)
 	switch files := n.Remains(false); {
 	case files.Ignores(was.Log.Compacted):
-		return say.New("Snapshot %d/%d is still on the disk of %v, but raft will not use it: the saved commit index is lower.", was.Log.CompactedTerm, was.Log.Compacted, n.ID)
+		return say.New("The snapshot at index %d is still on the disk of %v, but raft will not use it: the saved commit index is lower.", was.Log.Compacted, n.ID)
 	case !was.Up, savesSnapshot, hasOlderLog, files.Damaged:
 		return nil
 	case n.Log.Last() < last:
