@@ -166,7 +166,7 @@ func (q *question) beyondCommit() {
 	n, l := q.n, q.leader
 	switch entry := nodefacts.SayEntryAt(n, q.index); {
 	case q.v.IsCommitted(n, q.index):
-		q.Linef("%v's entry %s is committed, but %v does not know this yet (commit index %d)", n.ID, entry, n.ID, n.Commit)
+		q.Linef("%v's entry %s is committed, but %v does not know this (commit index %d)", n.ID, entry, n.ID, n.Commit)
 	case q.v.CommitIsUnclear(q.index):
 		q.Linef("%v does not know whether its entry %s is committed", n.ID, entry)
 	case n.Applied >= q.index:

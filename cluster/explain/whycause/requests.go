@@ -79,7 +79,7 @@ func (f Finder) ofFollowerRead(r *view.Request) Cause {
 	}
 	var lag Cause
 	if n.Up && n.Commit < l.Commit {
-		lag = because(say.New("%v has not learned yet that leader %v has committed index %d", n.ID, l.ID, l.Commit))
+		lag = because(say.New("%v does not know that leader %v has committed index %d", n.ID, l.ID, l.Commit))
 	}
 	return First(f.OfLeader(), lag)
 }

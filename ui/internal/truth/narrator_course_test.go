@@ -65,12 +65,12 @@ func narratorVoteChecks() checks {
 			n := s.node(0)
 			return n.Role == view.Candidate && slices.Equal(votersOf(n.Config), []view.NodeID{n.ID}) && len(s.votesInRaftsLog(n.ID)) == 0
 		}),
-		"%v has started an election, and waits for the votes of the others.":                     fact(func(s *statement) bool { return s.node(0).Role == view.Candidate }),
-		"%v has a majority of the votes, and leads. It has a no-op entry for the others.":        fact(firstOpen),
-		"%v has a majority of the votes, and leads. Its first entry is not committed yet.":       fact(firstOpen),
-		"%v leads, and its first entry is committed.":                                            fact(firstCommitted),
-		"%v leads, and its first entry is committed. %v does not know yet that it is committed.": namesUnaware,
-		"%v leads, and its first entry is committed. %s do not know yet that it is committed.":   namesUnaware,
+		"%v has started an election, and waits for the votes of the others.":                 fact(func(s *statement) bool { return s.node(0).Role == view.Candidate }),
+		"%v has a majority of the votes, and leads. It has a no-op entry for the others.":    fact(firstOpen),
+		"%v has a majority of the votes, and leads. Its first entry is not committed yet.":   fact(firstOpen),
+		"%v leads, and its first entry is committed.":                                        fact(firstCommitted),
+		"%v leads, and its first entry is committed. %v does not know that it is committed.": namesUnaware,
+		"%v leads, and its first entry is committed. %s do not know that it is committed.":   namesUnaware,
 		"%v leads term %d, and its first entry is committed. %v does not know that, and still leads term %d.": fact(func(s *statement) bool {
 			return firstCommitted(s) && leadsTerm(s, 0) && leadsTerm(s, 2) && s.number(3) < s.number(1)
 		}),

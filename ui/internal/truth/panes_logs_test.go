@@ -217,7 +217,7 @@ func logEntryChecks() checks {
 		"is applied, but the node does not know that it is committed": fact(notedEntry(func(_ *statement, n *view.Node, _, i uint64) bool {
 			return n.Commit < i && i <= n.Applied
 		})),
-		"is committed, but the node does not know it yet": fact(notedEntry(func(s *statement, n *view.Node, term, i uint64) bool {
+		"is committed, but the node does not know it": fact(notedEntry(func(s *statement, n *view.Node, term, i uint64) bool {
 			return s.wasCommitted(term, i) && n.Commit < i
 		})),
 		"is in the logs of %s; another entry is committed at this index": fact(notedEntry(func(s *statement, _ *view.Node, term, i uint64) bool {

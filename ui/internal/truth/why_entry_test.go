@@ -60,7 +60,7 @@ func whyVerdictChecks() checks {
 		"%v's entry %s is committed":                         fact(func(s *statement) bool { return s.isAsked(1) && s.committedIn(s.node(0), s.index) }),
 		"%v does not know whether its entry %s is committed": fact(func(s *statement) bool { return s.isAsked(1) && s.node(0).Commit < s.index }),
 		"%v's entry %s is not committed":                     fact(func(s *statement) bool { return s.isAsked(1) && !s.committedIn(s.node(0), s.index) }),
-		"%v's entry %s is committed, but %v does not know this yet (commit index %d)": fact(func(s *statement) bool {
+		"%v's entry %s is committed, but %v does not know this (commit index %d)": fact(func(s *statement) bool {
 			return s.isAsked(1) && s.committedIn(s.node(0), s.index) && s.node(0).Commit == s.number(3) && s.number(3) < s.index
 		}),
 		"%v has applied its entry %s, although it is not committed": fact(func(s *statement) bool {

@@ -80,7 +80,7 @@ func troubleHarmChecks() checks {
 		"%v serves no clients: its HTTP server starts only when newKVStore has received the nil that ends the replay": prediction(func(s *statement) bool {
 			return s.refusesPut(s.nodeID(0))
 		}),
-		"%v has not learned yet that leader %v has committed index %d": fact(func(s *statement) bool {
+		"%v does not know that leader %v has committed index %d": fact(func(s *statement) bool {
 			return leads(s.node(1)) && s.node(1).Commit == s.number(2) && s.node(0).Commit < s.number(2)
 		}),
 	}

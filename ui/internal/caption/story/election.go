@@ -269,9 +269,9 @@ func (t *teller) committedFirstEntry(began int) Line {
 	unaware := func(n *view.Node) bool { return n != lead && t.reached(n) && n.Log.Term(n.Commit) < lead.Term }
 	switch ids := t.Where(unaware); {
 	case len(ids) == 1:
-		return ended(began, say.New("%v leads, and its first entry is committed. %v does not know yet that it is committed.", lead.ID, ids[0]))
+		return ended(began, say.New("%v leads, and its first entry is committed. %v does not know that it is committed.", lead.ID, ids[0]))
 	case len(ids) > 1:
-		return ended(began, say.New("%v leads, and its first entry is committed. %s do not know yet that it is committed.", lead.ID, list(ids)))
+		return ended(began, say.New("%v leads, and its first entry is committed. %s do not know that it is committed.", lead.ID, list(ids)))
 	}
 	return ended(began, say.New("%v leads, and its first entry is committed.", lead.ID))
 }

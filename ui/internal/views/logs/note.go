@@ -170,7 +170,7 @@ func (s *sheet) status(col *column, i uint64) string {
 	case committed && held:
 		return s.f.F("is committed, but leader %v does not know it yet: it counts only entries of its own term %d (§5.4.2)", col.ID, col.Term)
 	case committed:
-		text = s.f.T("is committed, but the node does not know it yet")
+		text = s.f.T("is committed, but the node does not know it")
 	case held && col.Config.Majority(holds):
 		return s.f.F("is on a majority (%s), but not committed: leader %v counts only entries of its own term %d (§5.4.2, figure 8)",
 			s.f.NodeList(holders, " "), s.lead.ID, s.lead.Term)

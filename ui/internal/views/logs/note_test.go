@@ -80,7 +80,7 @@ func TestNoteSaysWhatBecomesOfAnEntry(t *testing.T) {
 		"the leader does not reach the node": {twoLeaders, 1,
 			"conflicts with n2's 3/5: it is overwritten when n2 replicates its log, but n2 and n1 are partitioned"},
 		"a follower has not learned of the commit": {append(slices.Clone(elected), "put a 1", "until node(1).commit == 5"), 2,
-			"n2 2/5 a=1 is committed, but the node does not know it yet"},
+			"n2 2/5 a=1 is committed, but the node does not know it"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if got := screenWithSelected(frametest.Of(t, frame.LogsPage, tt.lines...), tt.id, 5); !strings.Contains(got, tt.want) {

@@ -92,7 +92,7 @@ func TestWhatThePictureSays(t *testing.T) {
 		{"the first conflict and the newest entry are not folded", divided + "; put d 1; put e 1; put f 1; put g 1; settle",
 			[]string{"conflict", "[2/5", "▐3/9"}, nil},
 		{"the entries of the founders are folded", "settle", []string{"▐1-3▌▐2/4 no-op▌"}, []string{"add n"}},
-		{"a forgotten commit differs from a missing one", "crash 2; put x 1", []string{"[2/4 no-op]", "[2/5 x=1]", "committed up to 4; not known to n2"}, nil},
+		{"a forgotten commit differs from a missing one", "crash 2; put x 1", []string{"[2/4 no-op]", "[2/5 x=1]", "Committed up to 4. n2 does not know that."}, nil},
 		{"a candidate counts its votes", "campaign 2; ready 2", []string{"n2: votes ■□"}, nil},
 		{"a leader counts answers", "put x 1; ready 1", []string{"n1: entry 2/5 ■□ needs 1 more answer", "waits for x=1"}, nil},
 		{"a lost message stays with its Ready", "isolate 3; put x 1; ready 1", []string{"x=1 · lost"}, nil},
