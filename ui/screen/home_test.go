@@ -451,6 +451,22 @@ func TestStepByHandStartsANewCluster(t *testing.T) {
 	p.Shows("step 0", "Press ) for the")
 }
 
+func TestTickByTickHasCalmTicksAndSingleCandidates(t *testing.T) {
+	p := openAtHome(t, 80, 24)
+	p.Press("down", "down", "down", "enter")
+	p.Do("run 20 settled", "expect leader == 2 && term == 2")
+	calm := 0
+	for range 6 {
+		if p.Press("."); len(p.M.view().Messages) == 0 {
+			calm++
+		}
+	}
+	if calm != 2 {
+		t.Errorf("%d of six ticks end without a message", calm)
+	}
+	p.Do("crash 2", "until leader == 1 || leader == 3", "expect leader == 1 && term == 3")
+}
+
 func TestAMenuThatDoesNotFitSaysSo(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	p.Press("down", "enter")

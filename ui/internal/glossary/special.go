@@ -16,7 +16,7 @@ var specialCases = map[string]say.Word{
 	"quorum":             "In a joint configuration, it is a majority of the old voters and of the new ones.",
 	"disk Snapshot":      "A newer file can exist. A start ignores it if the WAL has no record of it, or has a lower commit index.",
 	"RecentActive":       "Other messages do not count. In that check, the leader counts itself as active.",
-	"heartbeat":          "A heartbeat of an old term resets no timer. The setting \"cluster heartbeat=1\" is the number of ticks between heartbeats. etcd always uses 1, and --heartbeat-interval is the length of its tick: 100 ms by default.",
+	"heartbeat":          "A heartbeat of an old term resets no timer. The setting \"cluster heartbeat=1\" is the number of ticks between heartbeats. raftexample has 1. etcd always uses 1, and --heartbeat-interval is the length of its tick: 100 ms by default.",
 	"election":           "In etcd, it is --election-timeout divided by --heartbeat-interval: by default 1000 ms / 100 ms = 10 ticks.",
 	"heartbeat interval": "etcd always uses 1, and --heartbeat-interval is the length of its tick: 100 ms by default.",
 	"tick":               "A tick is 100 ms in raftexample. In etcd, it is --heartbeat-interval, which is 100 ms by default.",
