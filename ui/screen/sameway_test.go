@@ -1,8 +1,12 @@
 package screen
 
 import (
+	"fmt"
+	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/charmbracelet/x/ansi"
 
 	"raftviz/cluster/view"
 )
@@ -59,6 +63,30 @@ func TestTheKeyForThePreviousReadyOpensTheEventOfATick(t *testing.T) {
 	s.Press("(")
 	if rd := s.M.Step(s.M.at).NewReady(); rd == nil {
 		t.Errorf("the key has opened heartbeats:\n%s", s.M.View())
+	}
+}
+
+func TestTheBoxNamesTheReadyThatItsKeyOpens(t *testing.T) {
+	offer := regexp.MustCompile(`Readies (n\d #\d+).*press \( for (the first|n\d #\d+)`)
+	named := 0
+	for tick := 10; tick < 20; tick++ {
+		s := openCase(t, fmt.Sprintf("cluster seed=11 delay=1;run %d settled", tick))
+		s.Press(".")
+		found := offer.FindStringSubmatch(ansi.Strip(s.M.View()))
+		if found == nil {
+			continue
+		}
+		want := found[1]
+		if found[2] != "the first" {
+			want, named = found[2], named+1
+		}
+		s.Press("(")
+		if step := s.M.Step(s.M.at); fmt.Sprintf("%v #%d", step.Node, step.View.Node(step.Node).Ready.Number) != want {
+			t.Errorf("after %q, the screen is\n%s", found[0], s.M.View())
+		}
+	}
+	if named == 0 {
+		t.Error("no tick begins with heartbeats and then has news")
 	}
 }
 

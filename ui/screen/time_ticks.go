@@ -89,8 +89,7 @@ func previousReady(m *Model) {
 	}
 	switch {
 	case len(earlier) > 0 && tick.Phase == ticksummary.Ended && m.byTicks:
-		firstNews := slices.IndexFunc(earlier, func(rd ticksummary.Ready) bool { return !rd.OnlyHeartbeats })
-		openReady(m, earlier[max(firstNews, 0)].Step)
+		openReady(m, earlier[ticksummary.FirstNews(earlier)].Step)
 	case len(earlier) > 0 && isBetweenHeartbeats:
 		openReady(m, earlier[len(earlier)-1].Step)
 	default:

@@ -70,6 +70,7 @@ func tickBoxChecks() checks {
 		}),
 		"timer":         fact(chartIsTrue),
 		"Readies":       fact(listsReadies),
+		"for %s #%d":    fact(func(s *statement) bool { return s.firstNewsOfTick() == fmt.Sprintf("%s #%d", s.text(0), s.int(1)) }),
 		"timers":        prediction(timersRunOutAsShown),
 		"%d more nodes": fact(func(s *statement) bool { return len(s.timerRows())+s.int(0) == len(s.v.Nodes) }),
 	}.and(wording(", ", "%d more", "only its last %d steps", "the charts end at tick %d", "slow disk", "too many steps", "pre-vote", "stalled", "campaigns", "leads", "down", "tick back", "counters", texts.Within("Ready", "press"), texts.Within("Ready", ", or"), texts.Within("Ready", "for the first"), texts.Within("Ready", "for all")))
@@ -106,6 +107,16 @@ func timersRunOutAsShown(s *statement) bool {
 	return true
 }
 
+// firstNewsOfTick names the first Ready of the summary that has more than heartbeats.
+func (s *statement) firstNewsOfTick() string {
+	for at := s.tickBox().before + 1; at <= s.at; at++ {
+		if rd := s.step(at).NewReady(); rd != nil {
+			return fmt.Sprintf("%v #%d", s.step(at).Node, rd.Number)
+		}
+	}
+	return ""
+}
+
 // listsReadies compares the list with the steps that take a Ready.
 func listsReadies(s *statement) bool {
 	var want []string
@@ -114,7 +125,7 @@ func listsReadies(s *statement) bool {
 			want = append(want, fmt.Sprintf("%v #%d", s.step(at).Node, rd.Number))
 		}
 	}
-	row := string(s.tickBox().rows[len(s.v.Nodes)+2])
+	row, _, _ := strings.Cut(string(s.tickBox().rows[len(s.v.Nodes)+2]), "press")
 	shown := strings.Count(row, "#")
 	list := "Readies " + strings.Join(want[:shown], ", ")
 	if shown < len(want) {

@@ -53,6 +53,11 @@ type Ready struct {
 	isRare bool
 }
 
+// FirstNews returns the index of the first Ready that has more than heartbeats, or else 0.
+func FirstNews(readies []Ready) int {
+	return max(0, slices.IndexFunc(readies, func(rd Ready) bool { return !rd.OnlyHeartbeats }))
+}
+
 // Phase says which part of a tick a summary has.
 type Phase uint8
 

@@ -72,7 +72,7 @@ func (b box) listKeys(width int) (l list) {
 	switch {
 	case b.Tick.Phase != ticksummary.Ended: // inside a tick, the key goes to the previous Ready
 	case width >= len("Readies n1 #100, 10 more  press ( for the first"):
-		add(keyaction.PreviousReady, "(", " "+b.Within("Ready", "for the first"))
+		add(keyaction.PreviousReady, "(", " "+b.nameOpened())
 	default:
 		add(keyaction.PreviousReady, "(", "")
 	}
@@ -80,6 +80,14 @@ func (b box) listKeys(width int) (l list) {
 		add(keyaction.View(frame.ReadyPage), "2", " "+b.Within("Ready", "for all"))
 	}
 	return l
+}
+
+// nameOpened says which Ready the key for the previous Ready opens after a whole tick.
+func (b box) nameOpened() string {
+	if i := ticksummary.FirstNews(b.Tick.Readies); i > 0 {
+		return b.F("for %s #%d", b.Node(b.Tick.Readies[i].Node), b.Tick.Readies[i].Number)
+	}
+	return b.Within("Ready", "for the first")
 }
 
 // drawList draws a list from column x on.
