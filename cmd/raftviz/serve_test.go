@@ -38,7 +38,7 @@ func TestMarksOfThreeStudentsSurviveAKilledServer(t *testing.T) {
 	ming.solve(":campaign 3\r:settle\r", "task 1 is handed in as 李明")
 	kill()
 
-	teacher, address, _ := startClass(t, dir)
+	teacher, address, _ := startClass(t, dir, "another class of this lesson")
 	teacher.press("An", `(?s)=1\+1 · not connected.*task 1 · hints: 1.*Anna Li.*3 moves.*李明.*2 moves`)
 	teacher.press("q", "A 0 students")
 	anna, formula, ming = joinClass(t, address, keys[0]), joinClass(t, address, keys[1]), joinClass(t, address, keys[2])
@@ -228,8 +228,12 @@ func startServer(t *testing.T, dir string, args ...string) (teacher *classTermin
 }
 
 // startClass starts raftviz serve, and goes to the first task.
-func startClass(t *testing.T, dir string) (teacher *classTerminal, address string, kill func()) {
+func startClass(t *testing.T, dir string, notices ...string) (teacher *classTerminal, address string, kill func()) {
 	teacher, kill = startServer(t, dir, "--keys", filepath.Join(dir, "class.pub"), "--hand-in", filepath.Join(dir, "homework"), classLesson)
+	for _, notice := range notices {
+		teacher.press("", "(?s)"+notice+".*Press enter")
+		teacher.press("\r", "")
+	}
 	port := teacher.press("", `ssh -p (\d+) `)[1]
 	teacher.press("", "space run")
 	teacher.press("L", "Summary")

@@ -258,7 +258,7 @@ func TestAGivenPlaceKeepsTheNewerVote(t *testing.T) {
 func (c *savedClass) showResults(s seated, steps ...int) {
 	for _, step := range steps {
 		c.showStep(s, step)
-		s.Press(" ")
+		c.jump(s, step, " ")
 	}
 }
 
