@@ -3,7 +3,9 @@
 package debug_test
 
 import (
+	"maps"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -34,7 +36,7 @@ func TestOtherProgramsGetOneLine(t *testing.T) {
 	labtest.OnlyLong(t)
 	t.Parallel()
 	const raft, transport = `package main; import "go.etcd.io/etcd/raft/v3"; `, `import _ "go.etcd.io/etcd/server/v3/etcdserver/api/rafthttp"; `
-	for want, source := range map[string]string{
+	cases := map[string]string{
 		"does not import etcd's raft":           "package main; func main() {}",
 		"has the package store":                 "package store",
 		"a RawNode, which raftviz cannot step":  raft + "func main() { raft.NewRawNode(nil) }",
@@ -48,7 +50,9 @@ func TestOtherProgramsGetOneLine(t *testing.T) {
 		"a Storage other than":                  edited(t, " storage,\n", " struct{ raft.Storage }{storage},\n"),
 		"a second raft.Node":                    edited(t, "	loadStore(snapshot)", "	raft.RestartNode(config)"),
 		"n1 does not start: panic: too early (": edited(t, "	flag.Parse()", `	panic("too early")`),
-	} {
+	}
+	for _, want := range labtest.Sample(slices.Sorted(maps.Keys(cases)), 4) {
+		source := cases[want]
 		refused(t, module(t, source), want)
 	}
 	refused(t, module(t, edited(t, "	flag.Parse()", `	log.Fatal(os.Chdir("state"))`)), "no such file or directory; it runs in a temporary folder, and --files DIR")

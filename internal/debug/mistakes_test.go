@@ -129,7 +129,7 @@ func (e Engine) Run(until ctx.Context) {
 func TestCorrectVariantsHaveNoFinding(t *testing.T) {
 	labtest.OnlyLong(t)
 	t.Parallel()
-	for name, edits := range map[string][]string{
+	cases := map[string][]string{
 		"the leader sends first, and all apply after Advance": {
 			send, "if !leads { " + send + " }", first, "leads := node.Status().Lead == *id\nif leads { " + send + " }\n" + first,
 			advance, "", "publish(rd.CommittedEntries)", advance + "\npublish(rd.CommittedEntries)",
@@ -139,7 +139,9 @@ func TestCorrectVariantsHaveNoFinding(t *testing.T) {
 			store, "for i := range rd.Entries { must(storage.Append(rd.Entries[i:i+1])) }",
 			send, "go func(all []raftpb.Message) { for i := range all { transport.Send(all[i:i+1]) } }(withCurrentSnapshot(rd.Messages))",
 		},
-	} {
+	}
+	for _, name := range labtest.Sample(slices.Sorted(maps.Keys(cases)), 2) {
+		edits := cases[name]
 		t.Run(name, func(t *testing.T) { takeTour(t, smallNode(t, edits...)) })
 	}
 	t.Run("another package, in a workspace", func(t *testing.T) {

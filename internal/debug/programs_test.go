@@ -79,9 +79,10 @@ func TestTheSmallNodeHasNoFinding(t *testing.T) {
 func TestUpstreamsRaftexampleIsStepped(t *testing.T) {
 	labtest.OnlyLong(t)
 	t.Parallel()
-	for version, pinning := range map[string]string{"3.6": "../live/upstream", "3.7": "testdata/raftexample37"} {
+	pinnings := map[string]string{"3.6": "../live/upstream", "3.7": "testdata/raftexample37"}
+	for _, version := range labtest.Sample([]string{"3.7", "3.6"}, 2) { // other tests have compiled 3.6 already
 		t.Run(version, func(t *testing.T) {
-			p := build(t, raftexample(t, pinning))
+			p := build(t, raftexample(t, pinnings[version]))
 			if p.Raft.String() != version {
 				t.Errorf("the version is %v", p.Raft)
 			}

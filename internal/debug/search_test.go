@@ -237,7 +237,9 @@ func TestAProgramWithoutKeysIsSearchedInAPreparedFolder(t *testing.T) {
 func TestExploreInASessionUsesItsRequestsAndRebuildShowsTheFix(t *testing.T) {
 	labtest.OnlyLong(t)
 	t.Parallel()
-	for name, want := range map[string]string{"random values": "state-machine-safety is violated", "no peer for a new member": "the script fails: until"} {
+	cases := map[string]string{"random values": "state-machine-safety is violated", "no peer for a new member": "the script fails: until"}
+	for _, name := range labtest.Sample(slices.Sorted(maps.Keys(cases)), 2) {
+		want := cases[name]
 		dir := module(t, edited(t, searchedMistakes[name].edits...))
 		r := start(t, withoutPlainBuild(build(t, dir, lowThreshold...)))
 		if out := r.do(elected + "http PUT /l lock; explore"); !strings.Contains(out, searchedMistakes[name].want[0]) {
