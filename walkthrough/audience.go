@@ -18,7 +18,7 @@ type Audience struct {
 	Known []string
 }
 
-// Knowing returns the audience after it has solved the task of a step, or has been shown its solution.
+// Knowing returns a copy of the audience with the task of a step added to Known.
 func (a Audience) Knowing(l *Lesson, task int) Audience {
 	if !a.Knows(l, task) {
 		a.Known = append(slices.Clip(a.Known), TaskKey(l.TaskID(task)))
@@ -71,7 +71,7 @@ func (l *Lesson) For(a Audience) *Lesson {
 	return &part
 }
 
-// ForLink is For for anybody who gets a link. They have solved nothing.
+// ForLink returns the lesson for the recipients of a link, who have solved no task.
 func (l *Lesson) ForLink() *Lesson { return l.For(Audience{Withholds: l.Withholds}) }
 
 // Whole returns the lesson from which For has made this one, or else the lesson itself. It identifies the lesson and its
@@ -104,14 +104,14 @@ func (l *Lesson) lastLineOf(step int) int {
 	return l.Steps[step+1].Line - 1
 }
 
-// publish gives each audience a text instead of count lines from a line on. The text is whole lines.
+// publish replaces count elements of publicLines, from a line on, with text. text is empty or ends with a newline.
 func (p *parser) publish(line, count int, text string) {
 	lines := p.lesson.publicLines[line-1:][:count]
 	clear(lines)
 	lines[0] = text
 }
 
-// publishCommand gives each audience a line of a block without its comment. command is "" for a line without one.
+// publishCommand removes the comment of a line from publicLines. command is the rest of the line, and can be "".
 func (p *parser) publishCommand(line int, source, command string) {
 	if strings.Contains(source, "#") {
 		p.publish(line, 1, strings.TrimPrefix(command+"\n", "\n"))

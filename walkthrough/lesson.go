@@ -43,14 +43,14 @@ type Lesson struct {
 	Withholds bool
 	// LacksSolutions is set for a lesson from a link that was made without them.
 	LacksSolutions bool
-	// publicLines has the lines of source, without notes and hidden comments. An element can have no line, or several.
+	// publicLines has an element for each line of source: the text that replaces it once notes and hidden comments are removed.
 	publicLines []string
 	// Audience and whole are set in a result of For.
 	Audience Audience
 	whole    *Lesson
 }
 
-// Source returns the text of the lesson's file. If it lacks the solutions, only ParseLinkedAs accepts it.
+// Source returns the lesson's Markdown. After For has removed solutions, only ParseLinkedAs can parse it.
 func (l *Lesson) Source() string { return l.source }
 
 // IsLinked reports whether the lesson comes from a link.

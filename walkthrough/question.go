@@ -75,7 +75,7 @@ type Option struct {
 	WhyNot []Span
 	// IsChecked is set for a plain option that the author has marked as right.
 	IsChecked bool
-	// Place is its place in the file, from 1.
+	// Place is the option's position in the lesson's file, counted from 1. The screen shuffles the options.
 	Place int
 }
 

@@ -64,16 +64,20 @@ func (p *Parser) Parse(line string) (Command, error) {
 }
 
 // Split returns the commands of a typed line, such as "put x 1; settle", in the form that Parse reads. Outside quotes, each
-// space of Unicode separates words. A line that is right only as it stands is one command.
+// space of Unicode separates words. A line that parses only as a whole is one command.
 //
-// If isSaved is set, each line that is right stays as it is, because Command.String quotes neither of these characters.
+// If isSaved is set, a line that parses is never split, because Command.String does not quote semicolons or such spaces.
 func (p Parser) Split(line string, isSaved bool) []string {
 	if !strings.ContainsAny(line, semicolons+otherSpaces) {
 		return []string{line}
 	}
 	whole, err := p.parse(line)
 	commands := p.splitAtSemicolons(withOrdinarySpaces(line))
-	if err == nil && (isSaved || whole.Spec == nil || whole.Spec.readsLine() || slices.ContainsFunc(commands, p.isWrong)) {
+	if err != nil {
+		return commands
+	}
+	isFreeText := whole.Spec == nil || whole.Spec.readsLine() // a comment, or a command that takes the rest of the line
+	if isSaved || isFreeText || slices.ContainsFunc(commands, p.isWrong) {
 		return []string{line}
 	}
 	return commands

@@ -84,8 +84,8 @@ func (g *Goal) Failed(path string, err error) Result {
 	return Result{File: path, Of: g.of, Missing: []Missing{}, Error: err.Error()}
 }
 
-// Grade runs the student's script at path, and then the checks. The best attempt in the file counts. Each can make at most
-// this number of steps. An error is a fault of the machine or of the goal, and there is no result then.
+// Grade runs the student's script at path, and then the checks. If the file has several attempts, the best one counts.
+// steps limits each attempt. An error is a fault of the machine or of the goal, and there is no result then.
 func (g *Goal) Grade(path string, steps int) (best Result, err error) {
 	text, err := readStudent(path)
 	if err != nil {

@@ -61,8 +61,8 @@ func SayLoss(before *Node, after *Remains) *say.Text {
 	return nothingLost
 }
 
-// Loss names the data that a crash takes from a node: its vote or its term, a snapshot, and entries. If it takes none of these,
-// Loss names its commit index. It returns nil for nothing. With before.Remains, it predicts the text of the Crashed event.
+// Loss names the data that a node loses in a crash: its vote or its term, a snapshot, and entries, or else its commit index.
+// It returns nil if nothing is lost. To predict a crash of a running node, pass before.Remains as after.
 func Loss(before *Node, after *Remains) say.Sayer {
 	var parts []*say.Text
 	switch {

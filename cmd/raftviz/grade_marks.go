@@ -52,7 +52,8 @@ func newMarkSheet(g *grading, e exam, files []homework, class gradebook.Class, c
 			!slices.ContainsFunc(files, func(f homework) bool { return f.root != files[0].root })
 		s.book.AddLateColumn()
 	}
-	s.countsFiles = !s.ofLesson && !g.csv && g.xlsx == "" && g.keys == "" && g.class == ""
+	wantsTable, hasNames := g.csv || g.xlsx != "", g.keys != "" || g.class != ""
+	s.countsFiles = !s.ofLesson && !wantsTable && !hasNames
 	if s.countsFiles {
 		s.class = gradebook.Class{}
 	}

@@ -44,8 +44,9 @@ func (h *Hall) DescribeOthers() (lines []*say.Text) {
 	for _, entry := range entries {
 		folder := classfile.Folder(filepath.Join(filepath.Dir(string(h.files)), entry.Name()))
 		isSetAside := filepath.Ext(entry.Name()) != ""
+		isOtherWithStudents := folder != h.files && !isSetAside && folder.Places() != nil
 		var other storedClass
-		if folder == h.files || isSetAside || folder.Places() == nil || folder.Class().Read(&other) != nil || !h.sharesLesson(other) {
+		if !isOtherWithStudents || folder.Class().Read(&other) != nil || !h.sharesLesson(other) {
 			continue
 		}
 		resume := say.New("to resume it, give the same lesson, --listen, --keys and --hand-in as then")

@@ -25,7 +25,7 @@ type position struct {
 	Lesson string
 	lessonstate.Position
 	Click int
-	// Known is that of the lesson's Audience, with a blank between its keys.
+	// Known has the keys of Audience.Known, joined by blanks so that positions can be compared with ==.
 	Known string
 }
 

@@ -98,7 +98,7 @@ func checkExported(path string, text []byte, link string) error {
 }
 
 // drawLesson returns a picture of the panes after each step, and the result of each step.
-// Without answers, the picture of a question or a task shows its beginning. A closed step has none.
+// Unless answers is set, a question or a task is drawn before its commands run. A closed step gets no picture.
 func (p Picture) drawLesson(l *walkthrough.Lesson, withText, answers bool) (pictures []string, results []lessonstate.Result, err error) {
 	h, err := p.startLesson(l)
 	if err != nil {

@@ -40,7 +40,7 @@ func (w *Walk) addSolved(a walkthrough.Audience) walkthrough.Audience {
 	return a
 }
 
-// Allowed returns p, or else the task whose withheld solution p needs.
+// Allowed returns p if it is open. If p needs a withheld solution, it returns the beginning of that task.
 func (w *Walk) Allowed(p Position) Position {
 	if p.Step == len(w.Lesson.Steps) || !w.Lesson.Audience.Withholds {
 		return p
@@ -52,7 +52,7 @@ func (w *Walk) Allowed(p Position) Position {
 	return Position{p.Step, p.Ran && s.Task == nil}
 }
 
-// NextOpen returns the first step after the shown one that is not closed. That can be the end.
+// NextOpen returns the next step that is not closed, or len(Steps) if there is none.
 func (w *Walk) NextOpen() int {
 	step := w.Step + 1
 	for step < len(w.Lesson.Steps) && w.Lesson.Steps[step].ClosedBy > 0 {
@@ -61,7 +61,7 @@ func (w *Walk) NextOpen() int {
 	return step
 }
 
-// CatchUp makes the commands of p run if the lesson has passed it while it was closed.
+// CatchUp forgets the results of steps that were skipped while p was closed, so that their commands run now.
 func (w *Walk) CatchUp(p Position) {
 	if p.Step >= len(w.Done) {
 		return

@@ -86,7 +86,7 @@ func (e Edit) Same(step int) (now int, ok bool) {
 	return now, a.Task == b.Task && a.Question == b.Question && a.Several == b.Several
 }
 
-// LostTasks returns the earlier titles of the steps whose task is gone or has changed.
+// LostTasks returns the old title of each step whose task the edit has removed or changed.
 func (e Edit) LostTasks() (titles []string) {
 	for step, old := range e.before {
 		if _, isSame := e.Same(step); !isSame && old.Task != "" && old.Task != unknownTask {

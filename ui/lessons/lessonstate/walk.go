@@ -62,7 +62,7 @@ type Walk struct {
 	// VisitedTask is the step of a task to which the reader has jumped without reading the steps before it, 0 for none.
 	// After such a jump, the progress records solved tasks, but no steps as read.
 	VisitedTask int
-	// PresenterStep is the step at which a presenter's lesson was copied, and else 0.
+	// PresenterStep is the presenter's step at the time when the student copied the lesson. It is 0 if this is no copy.
 	PresenterStep int
 	// HidesText is that of frame.Lesson.
 	HidesText bool
@@ -103,7 +103,7 @@ type Result struct {
 	Right Choice
 	// Outputs are the outputs of its commands.
 	Outputs []string
-	// closedBy is that of the step when the lesson has passed it.
+	// closedBy is the step's ClosedBy at the time of this result. If it is set, no commands have run.
 	closedBy int
 }
 
