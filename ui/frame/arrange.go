@@ -1,6 +1,9 @@
 package frame
 
-import "raftviz/ui/grid"
+import (
+	"raftviz/cluster/view"
+	"raftviz/ui/grid"
+)
 
 // only returns an arrangement that gives the whole space to one pane.
 func only(p Pane) arrangement {
@@ -98,7 +101,7 @@ const recordedBox = 8
 // events are side by side.
 func arrangeRecorded(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
 	rows, _ := boxRows(body.W, n.nodes, minBoxWidth)
-	panes[NodesPane], body = above(body, rows*max(min(recordedBox, (body.H-2*minMessages)/rows), minBoxHeight))
+	panes[NodesPane], body = above(body, n.title+rows*max(min(recordedBox, (body.H-n.title-2*minMessages)/rows), minBoxHeight))
 	if body.W >= minBands {
 		panes[MessagesPane], panes[EventsPane] = halves(body)
 		return
@@ -162,9 +165,19 @@ func (s *Screen) clusterAbove(body grid.Rect, panes *[Panes]grid.Rect) grid.Rect
 	case spare >= rows*voteBoxHeight+highMessages:
 		arrows = highMessages
 	}
-	panes[NodesPane], body = above(body, rows*box)
+	panes[NodesPane], body = above(body, s.pictureTitle()+rows*box)
 	panes[MessagesPane], body = above(body, arrows)
 	return body
+}
+
+// cutSpareRows gives the Ready the last rows of the views logs, progress and kv, until their lists need them.
+func (s *Screen) cutSpareRows(body grid.Rect, panes *[Panes]grid.Rect) (rest, ready grid.Rect) {
+	rows := clamp(body.H/4, partRows, leastFields)
+	isWanted := s.Detail > 0 && s.Lesson == 0 && s.hasFrames() && panes[NodesPane].Empty() && !s.Unknown.Has(view.FactReady)
+	if !isWanted || body.H-rows < s.Detail {
+		return body, grid.Rect{}
+	}
+	return below(body, rows)
 }
 
 // Heights of the panes of the progress view, if they are below one another.

@@ -4,8 +4,8 @@ import "raftviz/ui/grid"
 
 // This file chooses the rows above and below a view.
 
-// bars has the heights of the rows that a screen can do without. Each is 0 or 1.
-type bars struct{ header, tabs, faults, timeline, curl int }
+// bars has the heights of the rows around a view. Each is 0 or 1. A screen with frames has a foot, which closes them.
+type bars struct{ header, tabs, faults, timeline, foot, status, curl int }
 
 // A screen that gets lower loses the timeline, and then the tabs. These are the least heights that have them.
 const (
@@ -13,10 +13,10 @@ const (
 	minTabsHeight     = 21
 )
 
-// statusAndKeys is the height of the rows that each screen has.
-const statusAndKeys = 2
-
-func (b bars) height() int { return b.header + b.tabs + b.faults + b.timeline + b.curl + statusAndKeys }
+// height returns the rows of the bars and of the keys.
+func (b bars) height() int {
+	return b.header + b.tabs + b.faults + b.timeline + b.foot + b.status + b.curl + 1
+}
 
 func (s *Screen) isSmall() bool {
 	return s.W < FullWidth || s.H < minTabsHeight || s.Lesson > 0 && s.H < FullHeight
@@ -25,15 +25,35 @@ func (s *Screen) isSmall() bool {
 // bars returns the bars without the row of the faults. A slide has only those that are in use. The tabs and the timeline
 // give way to the picture of a lesson.
 func (s *Screen) bars() bars {
-	b := bars{header: 1, tabs: 1, timeline: rowIf(s.H >= minTimelineHeight)}
+	b := bars{header: 1, tabs: 1, timeline: rowIf(s.H >= minTimelineHeight), status: 1}
 	if uses := s.Slide; s.Presented {
-		b = bars{header: rowIf(uses.HasAddress || uses.HasTimeline), tabs: rowIf(uses.HasTabs), timeline: rowIf(uses.HasTimeline)}
+		b.header, b.tabs, b.timeline = rowIf(uses.HasAddress || uses.HasTimeline), rowIf(uses.HasTabs), rowIf(uses.HasTimeline)
+	}
+	if s.hasFrames() {
+		b = s.framedBars()
 	}
 	b.curl = rowIf(s.CurlWidth > 0 && s.CurlWidth < s.W && s.H >= minPanesHeight)
 	if wanted := s.rowsOfPicture(); s.isSmall() || wanted > 0 && s.H-b.height()-s.Lesson < wanted {
 		b.tabs, b.timeline = 0, 0
+		if needsRow := s.H-b.height()-s.Lesson < wanted; needsRow && b.foot > 0 && !s.Slide.HasTimeline {
+			b.status = 0
+		}
 	}
 	return b
+}
+
+// framedBars returns the bars of a screen with frames. The foot has one of the others: see placeInBorders. A high view 1 has
+// two boxes, and the timeline closes the upper one.
+func (s *Screen) framedBars() bars {
+	uses := s.Slide
+	switch {
+	case s.Lesson == 0:
+		return bars{header: 1, tabs: 1, timeline: rowIf(s.Page == ClusterPage && s.H >= roomyHeight), foot: 1, status: 1}
+	case s.Presented || uses.HasAddress:
+		hasTabs := uses.HasTabs || !s.Presented && s.H >= roomyHeight
+		return bars{header: rowIf(uses.HasAddress), tabs: rowIf(hasTabs), foot: 1, status: rowIf(uses.HasTimeline || s.H >= roomyHeight)}
+	}
+	return bars{tabs: rowIf(uses.HasTabs || s.H >= roomyHeight), foot: 1, status: 1}
 }
 
 func rowIf(isWanted bool) int {
@@ -71,14 +91,20 @@ func (s *Screen) withFaults(b bars) bars {
 	return b
 }
 
-// placeBars places the bars, the status and the keys, and returns the rest of the screen.
-func (l *Layout) placeBars(b bars) (body grid.Rect) {
-	l.Header, body = above(l.Screen, b.header)
+// placeBars places the bars, the status and the keys, and returns the rest of the screen. The status is the row below it.
+func (l *Layout) placeBars(s *Screen, b bars) (body grid.Rect) {
+	body = l.Screen
+	if !l.HasFrames || s.Lesson > 0 {
+		l.Header, body = above(body, b.header)
+	}
 	l.Tabs, body = above(body, b.tabs)
-	body, foot := above(body, l.Screen.H-b.height())
-	l.Status, foot = above(foot, 1)
-	l.Faults, foot = above(foot, b.faults)
-	l.Panes[TimelinePane], foot = above(foot, b.timeline)
-	l.Curl, l.Keys = above(foot, b.curl)
+	body, rest := above(body, l.Screen.H-b.height())
+	l.Status, _ = above(rest, b.status)
+	rest, l.Keys = below(rest, 1)
+	rest, l.Curl = below(rest, b.curl)
+	if !l.HasFrames {
+		rest, l.Panes[TimelinePane] = below(rest, b.timeline)
+	}
+	_, l.Faults = below(rest, b.faults)
 	return body
 }

@@ -12,6 +12,8 @@ import (
 // empty that it does not have.
 type plan struct {
 	picture, caption, table, ready, stages, timers, loop grid.Rect
+	// hasStagesInFoot is that of the Layout.
+	hasStagesInFoot bool
 }
 
 // A view changes its layout at these sizes.
@@ -20,10 +22,10 @@ const (
 	largeWidth       = 160
 	wideProgramWidth = 110
 
-	barRows     = 4
+	barRows     = 4 // and from roomyHeight on, one for the timeline
 	fullHeight  = FullHeight - barRows
-	loopHeight  = 30 - barRows
-	largeHeight = 45 - barRows
+	loopHeight  = roomyHeight - barRows - 1
+	largeHeight = 45 - barRows - 1
 )
 
 // Sizes of the places.
@@ -74,7 +76,7 @@ func (s *Screen) hasRoomForLoop(body grid.Rect) bool {
 // planSmall has the picture, the caption and the Ready. On a low screen, the Ready is the last to lose rows.
 func (s *Screen) planSmall(body grid.Rect, caption int) (p plan) {
 	spare := body.H - caption - partRows
-	body, p.stages = below(body, clamp(spare-s.pictureBeforeStages(), 0, s.stageRows()))
+	body = s.cutStages(&p, body, clamp(spare-s.pictureBeforeStages(), 0, s.stageRows()))
 	fields := clamp(body.H-caption-s.leastPicture(), usualParts, partRows)
 	if s.isCrowded() { // its list must not be longer than on a larger screen, which has the table
 		fields = clamp(body.H-caption-crowdedRingHeight, fields, fieldRows)
@@ -121,14 +123,14 @@ func (s *Screen) planWide(body grid.Rect) (p plan) {
 	case hasLoop: // it then has the calls from saveWAL to Advance
 		fields = leastFields
 	}
-	top, bottom := below(body, fields+s.stageRows())
+	top, bottom := below(body, fields+s.stageRows()-rowIf(s.allowsStagesInFoot()))
 	switch {
 	case hasLoop && !s.HasTick && s.Ring.Level != ringlayout.WithoutNumbers:
 		bottom, p.loop = besideReady(bottom, body.W/3)
 	case s.HasClock:
 		bottom, p.timers = besideReady(bottom, body.W/3)
 	}
-	p.ready, p.stages = above(bottom, fields)
+	p.ready = s.cutStages(&p, bottom, s.stageRows())
 	p.picture, p.caption, p.table = s.divideTop(top, usualCaption)
 	return p
 }
@@ -169,7 +171,7 @@ func (s *Screen) planPictureAlone(body grid.Rect) (p plan) {
 	if s.Presented || !s.LessonDetail.HasReady() || body.H < usualRingHeight+usualCaption { // slides and beginners get only short notes
 		caption = 1
 	}
-	p.picture, p.caption = below(body, caption)
+	p.picture, p.caption = s.cutStatus(body, caption)
 	return p
 }
 
@@ -210,11 +212,19 @@ func (s *Screen) cutLoop(r grid.Rect) (rest, loop grid.Rect) {
 
 // besideReady cuts up to so many columns from the right of a rectangle. The Ready keeps the width that it has at 80×24.
 func besideReady(r grid.Rect, columns int) (ready, side grid.Rect) {
-	const narrowGap = 1
-	ready, side = r, r
-	ready.W = max(r.W-columns-narrowGap, FullWidth)
-	side.X, side.W = ready.Right()+narrowGap, r.W-ready.W-narrowGap
-	return ready, side
+	return beside(r, max(r.W-columns-gap, FullWidth-1))
+}
+
+// allowsStagesInFoot reports whether the stages can stand in the lower border of a Ready at the bottom of the view.
+func (s *Screen) allowsStagesInFoot() bool { return s.hasFrames() && !s.NamesStages }
+
+// cutStages gives the stages the foot, or else the last rows of the view. It returns the rest.
+func (s *Screen) cutStages(p *plan, body grid.Rect, rows int) (rest grid.Rect) {
+	if p.hasStagesInFoot = s.allowsStagesInFoot(); p.hasStagesInFoot {
+		return body
+	}
+	rest, p.stages = below(body, rows)
+	return rest
 }
 
 func (s *Screen) stageRows() int {
@@ -236,8 +246,10 @@ func (s *Screen) timerRows(limit int) int {
 func (l *Layout) placeCluster(s *Screen, p plan) {
 	l.Status, l.HasCaption, l.Aside = p.caption, true, p.timers
 	l.Panes[EventsPane], l.Panes[FieldsPane], l.Panes[StagesPane], l.Panes[SourcePane] = p.table, p.ready, p.stages, p.loop
+	l.hasStagesInFoot = p.hasStagesInFoot
 	switch {
 	case s.HasTick && p.timers.Empty():
+		l.hasStagesInFoot = false
 		l.Panes[FieldsPane].H, l.Panes[StagesPane] = p.ready.H+p.stages.H, grid.Rect{}
 	case s.HasTick: // both stay where they are, but the keys of FieldsPane go to the timers
 		l.Panes[FieldsPane], l.Aside = p.timers, p.ready
@@ -246,8 +258,8 @@ func (l *Layout) placeCluster(s *Screen, p plan) {
 		l.placeRing(s, p.picture)
 		return
 	}
-	l.Panes[NodesPane], l.Panes[MessagesPane] = above(p.picture, s.boxesHeight(p))
-	if s.Lesson > 0 {
+	l.Panes[NodesPane], l.Panes[MessagesPane] = above(p.picture, s.pictureTitle()+s.boxesHeight(p))
+	if s.Lesson > 0 && !l.HasFrames {
 		l.growLessonCaption(s)
 	}
 	l.addRemarks(s.Remarks)
@@ -256,5 +268,6 @@ func (l *Layout) placeCluster(s *Screen, p plan) {
 // placeRing makes a rectangle the pane of both the nodes and the messages.
 func (l *Layout) placeRing(s *Screen, r grid.Rect) {
 	l.Ring, l.Panes[NodesPane], l.Panes[MessagesPane] = s.Ring, r, r
-	l.Ring.W, l.Ring.H = r.W, r.H
+	l.Ring.W, l.Ring.H, l.Ring.HasFrames = r.W, r.H, s.hasFrames()
+	l.Ring.IsOfLesson = s.Lesson > 0
 }

@@ -11,17 +11,22 @@ func (s *Screen) planLesson(body grid.Rect) (p plan) {
 		return s.planPictureAlone(body)
 	case !s.LessonDetail.HasReady():
 		return s.planBeginner(body)
+	case s.hasRing() && !s.hasTextAbove() && s.hasFrames(): // each such page has the same places
+		body, p.ready = below(body, clamp(body.H-stackedRingHeight, leastFields, fieldRows)+s.stageRows()-1)
+		if !s.HasTick {
+			p.ready, p.stages = below(p.ready, s.stageRows())
+		}
 	case s.HasTick:
-		body, p.ready = below(body, clamp(body.H-1-s.leastPicture(), usualParts, aroundTimers+s.Nodes))
+		body, p.ready = below(body, clamp(body.H-s.statusRows(1)-s.leastPicture(), usualParts, aroundTimers+s.Nodes))
 	case body.W >= wideWidth && body.H >= loopHeight && !s.NamesStages:
 		body, p.ready = below(body, clamp(body.H-usualCaption-s.roomyPicture(), codeRows, wholeLoop))
 		p.ready, p.loop = s.cutLoop(p.ready)
 	default:
-		fields, stages := s.lessonReadyRows(body.H)
+		fields, stages := s.lessonReadyRows(body.H - s.statusRows(1) + 1)
 		body, p.stages = below(body, stages)
 		body, p.ready = below(body, fields)
 	}
-	p.picture, p.caption = below(body, clamp(body.H-usualRingHeight, 1, usualCaption))
+	p.picture, p.caption = s.cutStatus(body, clamp(body.H-usualRingHeight, 1, usualCaption))
 	return p
 }
 
@@ -53,6 +58,9 @@ func (s *Screen) hasStagesBelowRing(height int) bool {
 
 // planBeginner has only the row, for a lesson that has not introduced the Ready yet. The rows below the caption stay empty.
 func (s *Screen) planBeginner(body grid.Rect) (p plan) {
+	if s.hasFrames() {
+		return plan{picture: body}
+	}
 	rows, _ := fewestRows(body.W, max(s.Nodes, 1))
 	height := rows * s.simpleBoxHeight()
 	if s.LessonDetail.HasMessages() {
@@ -106,8 +114,8 @@ func (l *Layout) placeLessonTable(s *Screen, body grid.Rect) {
 	if s.NamesStages && body.H > fullHeight {
 		stages = laneRows
 	}
-	rows := body.H + l.Faults.H - 1 - stagesRow
-	body, l.Status = below(body, 1)
+	body, l.Status = s.cutStatus(body, 1)
+	rows := body.H + l.Faults.H - stagesRow
 	body, l.Panes[SourcePane] = below(body, stages)
 	if table := clamp(rows-fieldRows, min(rows-leastFields, fewRows), manyRows); table >= minTable {
 		l.Panes[EventsPane], body = above(body, table)
@@ -155,14 +163,14 @@ func (s *Screen) rowsOfPicture() int {
 // hasLessonLoop reports whether a page has the loop beside the places of the entries. A high and narrow view has them one
 // above the other, as outside a lesson. body includes the row of the status.
 func (s *Screen) hasLessonLoop(body grid.Rect) bool {
-	hasRoom := body.W >= lessonLoopWidth && body.H > partRows+lowLoop
+	hasRoom := body.W >= lessonLoopWidth && body.H >= partRows+lowLoop+s.statusRows(1)
 	canStack := body.W < minPair && body.H > leastFields+placesRows+codeRows+narratorRows
 	return s.Page == ReadyPage && s.LessonDetail.HasLoop() && hasRoom && !canStack
 }
 
 // placeLessonLoop has the Ready above the loop and the places of the entries.
 func (l *Layout) placeLessonLoop(s *Screen, body grid.Rect) {
-	body, l.Status = below(body, 1)
+	body, l.Status = s.cutStatus(body, 1)
 	fields := max(min(body.H-lowLoop, leastFields), min(body.H-codeRows, fieldRows))
 	l.Panes[FieldsPane], body = above(body, fields)
 	if width := body.W / 2; s.Places {
@@ -173,7 +181,7 @@ func (l *Layout) placeLessonLoop(s *Screen, body grid.Rect) {
 }
 
 // The size of the largest slide. A larger one would only have longer lines.
-const maxSlideWidth, maxSlideHeight = 120, 32
+const maxSlideWidth, maxSlideHeight = 120, 35
 
 // computeSlide returns the layout of a slide in the middle of the screen. The keys stay in the last row.
 func computeSlide(s Screen) Layout {
@@ -188,12 +196,9 @@ func computeSlide(s Screen) Layout {
 	}
 	if s.Slide.HasCaptionAsText {
 		l.Lesson, l.Status = above(l.Lesson, 1)
+		l.Status = l.Status.Intersect(grid.Rect{X: s.pictureTitle(), W: s.W - 2*s.pictureTitle(), H: s.H})
 	}
-	parts := []*grid.Rect{&l.Header, &l.Tabs, &l.Lesson, &l.Status, &l.Places, &l.Aside, &l.Remarks, &l.Faults, &l.Summary}
-	for p := range l.Panes {
-		parts = append(parts, &l.Panes[p])
-	}
-	for _, r := range parts {
+	for _, r := range append(l.parts(), &l.Header, &l.Tabs, &l.Lesson, &l.Status, &l.Faults, &l.Foot, &l.Panes[TimelinePane]) {
 		r.X += (whole.W - s.W) / 2
 		r.Y += (whole.H - s.H) / 2
 	}

@@ -53,10 +53,12 @@ type arrangement func(body grid.Rect, n needs, panes *[Panes]grid.Rect)
 type needs struct {
 	nodes, leaders, detail int
 	compared               int
+	// title is the result of pictureTitle.
+	title int
 }
 
 func (s *Screen) needs() needs {
-	n := needs{nodes: max(s.Nodes, 1), leaders: s.Leaders, detail: s.Detail, compared: s.Compared}
+	n := needs{nodes: max(s.Nodes, 1), leaders: s.Leaders, detail: s.Detail, compared: s.Compared, title: s.pictureTitle()}
 	if s.Page == ProgressPage && s.W < FullWidth {
 		n.detail += wrappedFacts
 	}

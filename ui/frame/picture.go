@@ -15,6 +15,7 @@ const (
 	crowdedRingHeight = 16
 	roomyRingHeight   = 18
 	maxRingHeight     = 22
+	stackedRingHeight = 26 // above the logs and the network
 )
 
 // Heights in the row.
@@ -49,7 +50,7 @@ func (s *Screen) rowsOfBoxes() int {
 func (s *Screen) leastRing() int {
 	if s.Slide.NeedsStages && s.hasTextAbove() {
 		ring := s.Ring
-		ring.W = s.W
+		ring.W, ring.HasFrames = s.W, s.hasFrames()
 		return ringlayout.LeastHeight(ring)
 	}
 	return minRingHeight
@@ -58,7 +59,7 @@ func (s *Screen) leastRing() int {
 // leastPicture returns the least height of the picture. The row can name all nodes in one line.
 func (s *Screen) leastPicture() int {
 	if s.hasRing() {
-		return minRingHeight
+		return minRingHeight + s.pictureTitle()
 	}
 	return 1
 }
@@ -94,7 +95,9 @@ func (s *Screen) roomyPicture() int {
 }
 
 // roomyRow is roomyPicture for the row of boxes.
-func (s *Screen) roomyRow() int { return s.rowsOfBoxes()*usualBoxHeight + s.allArrows() }
+func (s *Screen) roomyRow() int {
+	return s.pictureTitle() + s.rowsOfBoxes()*usualBoxHeight + s.allArrows()
+}
 
 // pictureBesideTable returns the least height of a picture that shares the view with the table.
 func (s *Screen) pictureBesideTable() int {
@@ -105,7 +108,7 @@ func (s *Screen) pictureBesideTable() int {
 	case s.hasRing():
 		return usualRingHeight
 	}
-	return s.rowsOfBoxes()*usualBoxHeight + roomyArrows
+	return s.pictureTitle() + s.rowsOfBoxes()*usualBoxHeight + roomyArrows
 }
 
 // allArrows returns the rows for the client, and for a request and an answer of each follower.
@@ -113,6 +116,7 @@ func (s *Screen) allArrows() int { return max(roomyArrows, 2*s.Nodes-1) }
 
 // boxesHeight returns the part of the picture's height that the boxes get. The arrows get the rest.
 func (s *Screen) boxesHeight(p plan) int {
+	p.picture.H -= s.pictureTitle()
 	height := p.picture.H
 	rows, areNarrow := fewestRows(p.picture.W, max(s.Nodes, 1))
 	roomy := (height - s.allArrows()) / rows

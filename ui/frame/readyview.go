@@ -42,7 +42,7 @@ func (l *Layout) placeTable(s *Screen, body grid.Rect) {
 	if body.W < FullWidth && body.H >= fullHeight {
 		caption = phoneCaptionRows(body.H)
 	}
-	body, l.Status = below(body, caption)
+	body, l.Status = s.cutStatus(body, caption)
 	if body.H < minTable+partRows+s.stageRows() {
 		l.Panes[FieldsPane], l.Panes[SourcePane] = below(body, s.stageRows())
 		return
@@ -90,11 +90,14 @@ func (l *Layout) placeLoop(s *Screen, body grid.Rect, places int) {
 // the nodes and their messages above them.
 func arrangeLoop(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
 	if rows, _ := fewestRows(body.W, max(n.nodes, 1)); body.H >= largePage && n.nodes > 0 && rows == 1 {
-		panes[NodesPane], body = above(body, clusterRows)
+		panes[NodesPane], body = above(body, n.title+clusterRows)
 		panes[MessagesPane], body = above(body, clusterRows)
 	}
 	if body.H < leastFields+lowCode {
 		panes[SourcePane], panes[FieldsPane] = above(body, stagesRow) // a tall status would cover the calls at the bottom
+		if n.title > 0 {
+			panes[FieldsPane], panes[SourcePane] = below(body, stagesRow)
+		}
 		return
 	}
 	spare := body.H - fullCode

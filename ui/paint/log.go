@@ -46,9 +46,10 @@ func (t Tile) Draw(c grid.Canvas, x, y int, n *view.Node, i uint64) {
 
 // DrawTerm draws an entry of a term.
 func (t Tile) DrawTerm(c grid.Canvas, x, y int, term uint64, isCommitted bool) {
-	edge, fill, left, right := Term(term), TermFilled(term), "▐", "▌"
+	fill, edge := TermTile(term)
+	left, right := "▐", "▌"
 	if !isCommitted {
-		fill, left, right = edge, "▕", "▏"
+		fill, edge, left, right = Term(term), Term(term), "▕", "▏"
 	}
 	c.Text(x, y, edge, left)
 	c.Repeat(x+1, y, t.Digits, fill, ' ')

@@ -110,8 +110,8 @@ func (s Strip) MarkChanges(c grid.Canvas, x, y int, was, n *view.Node) {
 			continue
 		}
 		c.Sub(grid.Rect{X: x + at.x, Y: y, W: at.width, H: 1}).Restyle(func(style grid.Style) grid.Style {
-			if style == TermFilled(n.Log.Term(i)) {
-				return style
+			if IsFilled(style) {
+				return TermFilled(n.Log.Term(i))
 			}
 			return Strong // without colours, Changed would look like a committed entry
 		})

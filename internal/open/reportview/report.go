@@ -35,7 +35,7 @@ func (r files) Draw(f *frame.Frame, c grid.Canvas) {
 	l.notes()
 	l.makeSelectable(below)
 
-	body := paint.Heading(c, f.Focus == frame.ReportPane, []paint.Piece{paint.In(paint.Title, f.T("report"))}, l.period()...)
+	body := paint.Heading(c, []paint.Piece{paint.In(paint.Title, f.T("report"))}, l.period()...)
 	rows := body
 	if len(l.rows) > body.H() {
 		rows = body.Sub(grid.Rect{W: body.W(), H: body.H() - 1})

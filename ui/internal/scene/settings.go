@@ -36,7 +36,6 @@ func titles(f *frame.Frame, columns int) (all [][]paint.Piece) {
 	if len(names) == 0 {
 		if shownVersion != version {
 			add(f.Title, f.About, shownVersion)
-			all[0] = slices.Concat(programName, all[0])
 		}
 		all = append(all, usual)
 		add(about(f))

@@ -44,11 +44,11 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	title := []paint.Piece{paint.In(paint.Title, f.F("where %v's entries are", f.ReadyNode()))}
 	n := nodeOf(f.View().Node(f.ReadyNode()))
 	if n == nil {
-		paint.WriteWrapped(paint.Heading(c, false, title), 3, 0, paint.Dim, f.T("The places of this node's entries are unknown."))
+		paint.WriteWrapped(paint.Heading(c, title), 3, 0, paint.Dim, f.T("The places of this node's entries are unknown."))
 		return
 	}
 	p := newPicture(f, n, c.W())
-	body := paint.Heading(c, false, title, paint.Beside(c.W(), title, p.legend()...)...)
+	body := paint.Heading(c, title, paint.Beside(c.W(), title, p.legend()...)...)
 	for y, r := range p.places {
 		p.drawPlace(body.Row(y), r, p.hasChanged(y))
 	}

@@ -24,7 +24,7 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	if n := len(rows); n > 0 && rows[n-1].last() < f.At {
 		right = []paint.Piece{paint.Label(f.Plural(f.At-rows[n-1].last(), "1 newer step below ↓", "%d newer steps below ↓"))}
 	}
-	paint.Heading(c, f.Focus == frame.EventsPane, title(f.Language), right...)
+	paint.Heading(c, title(f.Language), right...)
 	if len(rows) > 0 {
 		drawRows(f, t, body, rows)
 	}

@@ -20,7 +20,7 @@ func drawFound(f *frame.Frame, c grid.Canvas) {
 	matching := []paint.Piece{
 		paint.In(paint.AccentStrong, " / "), paint.In(paint.Accent, f.Found.Filter.Text), paint.Label(" · " + f.Plural(n, "1 match", "%d matches")),
 	}
-	body := paint.Heading(c, f.Focus == frame.EventsPane, append(title(f.Language), matching...), searchState(f, n))
+	body := paint.Heading(c, append(title(f.Language), matching...), searchState(f, n))
 	if n == 0 {
 		drawNothingFound(f, body)
 		return

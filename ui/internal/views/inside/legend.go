@@ -48,7 +48,7 @@ func drawOnlyOutlines(f *frame.Frame, c grid.Canvas) bool {
 	if p == nil || c.W() < partsWidth {
 		return false
 	}
-	body := paint.Heading(c, false, paint.CellOf(paint.Title, f.F("a model of raftexample on %v", p.ID)))
+	body := paint.Heading(c, paint.CellOf(paint.Title, f.F("a model of raftexample on %v", p.ID)))
 	body = right(body, (c.W()-partsWidth)/2+1)
 	p.drawOutlines(left(body, outlineWidth))
 	legend := right(body, outlineWidth+gap)

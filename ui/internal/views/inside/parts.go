@@ -40,7 +40,7 @@ func drawParts(f *frame.Frame, c grid.Canvas) bool {
 	if p == nil || c.W() < partsWidth || c.H() < partsRows {
 		return false
 	}
-	body := paint.Heading(c, false, paint.CellOf(paint.Title, f.F("a model of raftexample on %v", p.ID)))
+	body := paint.Heading(c, paint.CellOf(paint.Title, f.F("a model of raftexample on %v", p.ID)))
 	d := parts{p, body.Sub(grid.Rect{X: (c.W() - partsWidth) / 2, Y: min(c.H()-partsRows, 1), W: partsWidth, H: partsRows - 1}), p.findCargo()}
 	d.drawClient()
 	d.drawLeftBoxes()

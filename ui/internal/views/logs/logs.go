@@ -124,7 +124,7 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 		}
 	}
 	s.findArriving(from, to)
-	paint.Heading(c, f.Focus == frame.LogsPane, title, fitKeyInHeading(c.W(), title, drawKey(keyRow, s.key(from, to)))...)
+	paint.Heading(c, title, fitKeyInHeading(c.W(), title, drawKey(keyRow, s.key(from, to)))...)
 	if count == 0 {
 		s.drawWalls(body.Sub(grid.Rect{W: body.W(), H: headingRows}))
 		body.Text(s.gutter, headingRows, paint.Faint, f.T("all logs are empty"))

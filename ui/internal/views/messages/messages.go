@@ -107,7 +107,7 @@ func drawHeading(f *frame.Frame, c grid.Canvas, top, rows int) grid.Canvas {
 	}
 	room := paint.TitleRoom(c.W(), faults)
 	title := paint.Fitting(room, count, waiting(f, room-paint.Width(count)))
-	return paint.Heading(c, f.Focus == frame.MessagesPane, title, faults...)
+	return paint.Heading(c, title, faults...)
 }
 
 // inFlight returns two pieces with the number of messages.

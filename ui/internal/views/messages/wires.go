@@ -66,9 +66,6 @@ func drawWires(f *frame.Frame, c grid.Canvas) bool {
 	w.drawLanes(below, lanes)
 	row, client := c.Row(top-1), traffic.ClientAt(f)
 	w.drawRest(row.Sub(w.drawClient(row, client)), client, hidden, faults)
-	if f.Focus == frame.MessagesPane {
-		row.Text(0, 0, paint.AccentStrong, "━▸")
-	}
 	return true
 }
 

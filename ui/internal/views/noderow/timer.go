@@ -66,7 +66,8 @@ func (p *pane) drawRunningTimer(c grid.Canvas) {
 		end = c.Right(end, 0, count, now) - 1
 	}
 	c.Text(0, 0, paint.Dim, label)
-	paint.Bar(c, p.valueColumn(label), end, timer.Now, limit, timer.Style)
+	meter := paint.Meter(end-p.valueColumn(label), timer.Now, limit, timer.Style)
+	paint.Write(c, p.valueColumn(label), 0, end, meter[:]...)
 }
 
 // hasTimerMoved reports whether the shown tick, or the last ticks of the shown command, have changed the shown timer.

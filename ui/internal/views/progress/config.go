@@ -28,7 +28,7 @@ func DrawConfig(f *frame.Frame, c grid.Canvas) {
 	if paint.Width(title) > paint.TitleRoom(c.W(), hidden) {
 		title = title[:1]
 	}
-	paint.Heading(c, f.Focus == frame.ConfigPane, title, hidden...)
+	paint.Heading(c, title, hidden...)
 }
 
 // group is a set of nodes for which the pane shows the same text.

@@ -23,7 +23,6 @@ import (
 // leader needs to commit the next entry. If there is no leader, or if a recording does not say what it
 // knows, Draw draws the state of each node.
 func Draw(f *frame.Frame, c grid.Canvas) {
-	focused := f.Focus == frame.ProgressPane
 	title := []paint.Piece{paint.In(paint.Title, f.T("progress"))}
 	ls := leaders(f)
 	if len(ls) == 0 {
@@ -31,12 +30,12 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 		if n := f.View().Node(f.View().KnownLeader()); n != nil {
 			why = f.F("  leader %v, term %d, runs in another process", n.ID, n.Term)
 		}
-		drawLeaderless(f, paint.Heading(c, focused, append(title, paint.Label(why))))
+		drawLeaderless(f, paint.Heading(c, append(title, paint.Label(why))))
 		return
 	}
 	lead := ls[0]
 	if lead.Unknown.Has(view.FactProgress) {
-		drawLeaderless(f, paint.Heading(c, focused, append(title, paint.Label(f.F("  leader %v, term %d", lead.ID, lead.Term)))))
+		drawLeaderless(f, paint.Heading(c, append(title, paint.Label(f.F("  leader %v, term %d", lead.ID, lead.Term)))))
 		return
 	}
 	title = append(title, paint.Label(f.F("  leader %v, term %d", lead.ID, lead.Term)))
@@ -91,7 +90,7 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 			right = nil
 		}
 	}
-	paint.Heading(c, focused, title, right...)
+	paint.Heading(c, title, right...)
 }
 
 // leaders returns the leaders: the selected node first, then the others from the highest term down.

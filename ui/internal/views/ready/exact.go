@@ -89,7 +89,7 @@ func DrawExact(f *frame.Frame, c grid.Canvas) {
 	if f.LessonDetail.HasExact() && f.Zoom == frame.NoPane && v.exact() != nil { // the summary above it has the name
 		title, right = []paint.Piece{paint.In(paint.Title, v.T("the same Ready, as raft returns it"))}, nil
 	}
-	body := paint.Heading(c, f.Focus == frame.FieldsPane, title, right...)
+	body := paint.Heading(c, title, right...)
 	v.hitTitle(c)
 	lastRow, keys := body.Row(body.H()-1), v.exactKeys()
 	paint.WriteRight(lastRow, lastRow.W()-1, 0, keys...)

@@ -52,7 +52,7 @@ func (v *readyView) drawLanes(c grid.Canvas) {
 		return
 	}
 	title := []paint.Piece{paint.In(paint.Title, v.T("lanes")), paint.Label(v.F(" of %s", v.Node(v.node.ID)))}
-	body := paint.Heading(c, v.Focus == v.pane, title, v.placesKey(c.W(), title)...)
+	body := paint.Heading(c, title, v.placesKey(c.W(), title)...)
 	withStages := shareRows(lanes, body.H())
 	y := 0
 	for _, l := range lanes {
@@ -112,9 +112,6 @@ func shareRows(lanes []*lane, rows int) (withStages bool) {
 
 // drawLanesInARow draws the lanes side by side. A second row has their next stages.
 func (v *readyView) drawLanesInARow(c grid.Canvas, lanes []*lane) {
-	if v.Focus == v.pane {
-		c.Text(0, 0, paint.AccentStrong, "━▸")
-	}
 	// Raft's lane has the least to show, and the append thread the most.
 	room := c.W() - 3
 	edges := []int{3, 3 + room/4, 3 + room*2/3, c.W()}

@@ -19,7 +19,7 @@ func DrawRecorded(f *frame.Frame, c grid.Canvas) {
 		newReadyView(f).steppedCode().drawPresentLine(c)
 		return
 	}
-	body := paint.Heading(c, f.Focus == recordedPane(f), paint.CellOf(paint.Title, f.T("what the program did")))
+	body := paint.Heading(c, paint.CellOf(paint.Title, f.T("what the program did")))
 	list := actions{width: body.W(), labelWidth: len("+100.123ms ")}
 	if f.Program != nil {
 		list.labelWidth = len(":1000 ")

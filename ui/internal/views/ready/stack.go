@@ -27,7 +27,7 @@ func drawStack(f *frame.Frame, c grid.Canvas) {
 	if i := int(cursor.Number); cursor.Kind == frame.Code && cursor == StackItem(s, i, f.At) {
 		chosen = i
 	}
-	body := paint.Heading(c, f.Focus == frame.SourcePane, []paint.Piece{paint.In(paint.Title, f.T("stack"))},
+	body := paint.Heading(c, []paint.Piece{paint.In(paint.Title, f.T("stack"))},
 		paint.In(paint.Key, f.Key(keyaction.Source.Name(), "V")), paint.Label(" "+f.T("the Ready loop")))
 	rows := min(len(s.Rows), (body.H()+1)/2)
 	top := f.List(body.Sub(grid.Rect{W: body.W(), H: rows}), frame.List{

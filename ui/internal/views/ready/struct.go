@@ -32,7 +32,7 @@ var asInRaft = strings.NewReplacer("raftpb.", "pb.", "raft.", "")
 // drawStruct draws the fields that the library declares, in their order.
 func drawStruct(f *frame.Frame, c grid.Canvas) {
 	const codeColumn, fieldColumn, commentColumn = 3, 7, 37
-	body := paint.Heading(c, false, paint.CellOf(paint.Title, "raft/node.go"))
+	body := paint.Heading(c, paint.CellOf(paint.Title, "raft/node.go"))
 	paint.Write(body, codeColumn, 0, c.W(), highlight(nil, "type Ready struct {")...)
 	y := 1
 	for field := range reflect.TypeFor[raft.Ready]().Fields() {

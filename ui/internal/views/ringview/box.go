@@ -216,8 +216,8 @@ func (b box) drawChip(c grid.Canvas) {
 	style, room := b.fill(paint.TermShaded(b.n.Term)), c.W()-2
 	text := b.shortName(room)
 	if timer, ok := b.timer(); ok && b.isFollower() {
-		full, rest := b.formatRisingBar(timer, barWidth)
-		text = b.shortName(room-barWidth-1) + " " + full + rest
+		meter := paint.Meter(barWidth, timer.Now, timer.Limit, style)
+		text = b.shortName(room-barWidth-1) + " " + meter[0].Text + meter[1].Text + meter[2].Text
 	}
 	c.Repeat(0, 0, c.W(), style, ' ')
 	c.Text((c.W()-grid.Width(text))/2, 0, style, text)

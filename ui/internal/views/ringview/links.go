@@ -14,7 +14,7 @@ import (
 // This file draws the network without its messages: partitions, faults of single links, and idle links.
 
 // maxMeshNodes is the most nodes whose idle links are drawn. With more, the sides alone would look like a ring network.
-const maxMeshNodes = 3
+const maxMeshNodes = 4
 
 // sideStyles are the colours of the letters for the sides.
 var sideStyles = [...]grid.Style{paint.Bad, paint.Warn, paint.Good}

@@ -158,7 +158,7 @@ func (p *picture) lessonWords(t *trip) string {
 // requestWords returns raft's name with the payload. The entries stay longer than the name.
 func (p *picture) requestWords(m *view.Message) []string {
 	labels, payloads := notate.Labels(p.Frame, m), notate.Payload(p.Frame, m)
-	if m.Type == raftpb.MsgHeartbeat && len(p.nodes) > maxMeshNodes && p.Lesson == nil { // many lanes have it, so they get one name
+	if m.Type == raftpb.MsgHeartbeat && len(p.nodes) > 3 && p.Lesson == nil { // many lanes have it, so they get one name
 		const minWidthForName = 40
 		if p.plan.Area.W < minWidthForName {
 			return labels[len(labels)-1:]

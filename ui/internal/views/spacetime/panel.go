@@ -37,7 +37,7 @@ func (p *picture) describe(c grid.Canvas, signs []legendSign) {
 // describeMessage describes a message and what became of it. It returns the row below.
 func (p *picture) describeMessage(c grid.Canvas, a *arrow) (y int) {
 	f, m, kind := p.f, a.Message, paint.MessageStyle(a.Message)
-	body := paint.Heading(c, false, []paint.Piece{
+	body := paint.Heading(c, []paint.Piece{
 		paint.Label("#" + number(uint64(m.ID)) + " "), paint.In(paint.Strong, f.Node(m.From)),
 		paint.In(kind, " → "), paint.In(paint.Strong, f.Node(m.To)), paint.In(kind, " "+m.Type.String()),
 	})
@@ -86,7 +86,7 @@ func (p *picture) describeStep(c grid.Canvas, s *view.Step, node view.NodeID) (y
 	} else {
 		title = append(title, paint.Label(p.f.T("  tick ")), paint.In(paint.Strong, number(uint64(s.Tick))))
 	}
-	body := paint.Heading(c, false, title)
+	body := paint.Heading(c, title)
 	for i := range s.Events {
 		if e := &s.Events[i]; (e.Kind != view.Raft || p.f.Raft) && (node == 0 || e.Node == node) {
 			y = p.drawParagraph(body, y, p.f.EventText(s, i))
@@ -166,7 +166,7 @@ type legendSign struct {
 
 // drawLegend draws the signs, two in a row.
 func drawLegend(f *frame.Frame, c grid.Canvas, signs []legendSign) {
-	body := paint.Heading(c, false, []paint.Piece{paint.Label(f.T("signs"))})
+	body := paint.Heading(c, []paint.Piece{paint.Label(f.T("signs"))})
 	for i, s := range signs {
 		x, y := 1+i%2*(c.W()/2), i/2
 		body.Text(body.Text(x, y, s.style, s.sign)+1, y, paint.Dim, grid.ClipWords(f.Say(s.means), c.W()/2-3))

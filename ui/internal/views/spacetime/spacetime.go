@@ -36,7 +36,7 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	if notes != "" {
 		title = append(title, paint.Label(" "+notes))
 	}
-	paint.Heading(c, f.Focus == frame.SpaceTimePane, title, paint.Beside(c.W(), title, colours...)...)
+	paint.Heading(c, title, paint.Beside(c.W(), title, colours...)...)
 }
 
 // drawBody draws everything below the heading, and returns the notes for the title.

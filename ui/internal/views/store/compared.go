@@ -26,10 +26,10 @@ type answers struct {
 
 // drawCompared draws the answers of the last comparison: each request has a row, and each node that was asked a column.
 func drawCompared(f *frame.Frame, c grid.Canvas) {
-	title, focused := []paint.Piece{paint.In(paint.Title, f.T("stores"))}, f.Focus == frame.StoresPane
+	title := []paint.Piece{paint.In(paint.Title, f.T("stores"))}
 	compared := f.Compared()
 	if compared == nil || len(compared.Rows) == 0 || len(compared.Nodes) == 0 {
-		paint.WriteWrapped(paint.Heading(c, focused, title), 3, 0, paint.Dim, whyNoAnswers(f, compared))
+		paint.WriteWrapped(paint.Heading(c, title), 3, 0, paint.Dim, whyNoAnswers(f, compared))
 		return
 	}
 	t := newAnswers(f, compared, c.W())
@@ -42,7 +42,7 @@ func drawCompared(f *frame.Frame, c grid.Canvas) {
 		Item:   func(i int) frame.Item { return frame.Item{Kind: frame.Key, Node: f.Selected, Name: t.Rows[i].Name()} },
 	})
 	title = append(title, more(f, top > 0, top+rows.H() < len(t.Rows))...)
-	paint.Heading(c, focused, title, t.summary(c.W()-8-paint.Width(title))...)
+	paint.Heading(c, title, t.summary(c.W()-8-paint.Width(title))...)
 }
 
 // whyNoAnswers returns the text of the empty pane. compared is nil before the first comparison.

@@ -31,7 +31,7 @@ func DrawOperations(f *frame.Frame, c grid.Canvas) {
 	ops := f.Summary.OperationsUpTo(f.At)
 	title := []paint.Piece{paint.In(paint.Title, f.T("operations"))}
 	if len(ops) == 0 {
-		paint.WriteWrapped(paint.Heading(c, f.Focus == frame.OperationsPane, title), 3, 0, paint.Faint, noRequests(f))
+		paint.WriteWrapped(paint.Heading(c, title), 3, 0, paint.Faint, noRequests(f))
 		return
 	}
 	body := c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1})
@@ -73,7 +73,7 @@ func DrawOperations(f *frame.Frame, c grid.Canvas) {
 	if !ownRow {
 		right = verdict(f, c.W()-10-paint.Width(title))
 	}
-	paint.Heading(c, f.Focus == frame.OperationsPane, title, right...)
+	paint.Heading(c, title, right...)
 }
 
 // drawHanging lists the requests that a program has not answered at the bottom of a canvas, in at most half of its rows. It

@@ -61,7 +61,7 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 		paint.WriteWrapped(body, 3, headRows, paint.Faint, s.nothing())
 	}
 	title := append([]paint.Piece{paint.In(paint.Title, f.T("stores"))}, more(f, s.above, s.below)...)
-	paint.Heading(c, f.Focus == frame.StoresPane, title, s.summary(c.W()-8-paint.Width(title))...)
+	paint.Heading(c, title, s.summary(c.W()-8-paint.Width(title))...)
 }
 
 // more returns the end of a title that says whether there are rows above and below the visible ones.

@@ -114,7 +114,7 @@ func (b box) drawHeadingWithReadies(c grid.Canvas) grid.Canvas {
 		if spare := paint.TitleRoom(c.W(), shortest) - paint.Width(title) - len("-"); spare >= 0 { // a line follows the title
 			l := b.listReadies(paint.Width(shortest) + spare)
 			b.addHitAreas(c, c.W()-rightMargin-paint.Width(l.pieces), l)
-			return paint.Heading(c, b.Focus == pane, title, l.pieces...)
+			return paint.Heading(c, title, l.pieces...)
 		}
 	}
 	return b.drawHeading(c)

@@ -106,7 +106,7 @@ func (b box) drawHeading(c grid.Canvas) grid.Canvas {
 	for len(keys) > 0 && paint.Beside(c.W(), title, keys...) == nil {
 		keys = keys[:len(keys)-2]
 	}
-	return paint.Heading(c, b.Focus == pane, title, keys...)
+	return paint.Heading(c, title, keys...)
 }
 
 // offersKeys reports whether the box names keys. A lesson has its own ones.

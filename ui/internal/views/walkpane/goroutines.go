@@ -36,10 +36,10 @@ func (l *rowList) add(item frame.Item, indent int, ps ...paint.Piece) {
 
 // DrawGoroutines draws where each goroutine of the selected node waits after the shown step, and then the node's variables.
 func DrawGoroutines(f *frame.Frame, c grid.Canvas) {
-	title, isFocused := paint.CellOf(paint.Title, f.F("where the goroutines of %v wait after step %d", f.Selected, f.At)), f.Focus == frame.InsidePane
+	title := paint.CellOf(paint.Title, f.F("where the goroutines of %v wait after step %d", f.Selected, f.At))
 	log := f.Lines(f.Selected)
 	if log == nil || log.After(f.At) == nil {
-		paint.WriteWrapped(paint.Heading(c, isFocused, title), margin, 0, paint.Dim, f.F("%v has no process.", f.Selected))
+		paint.WriteWrapped(paint.Heading(c, title), margin, 0, paint.Dim, f.F("%v has no process.", f.Selected))
 		return
 	}
 	l := rowList{width: c.W() - margin - 1}
@@ -61,7 +61,7 @@ func DrawGoroutines(f *frame.Frame, c grid.Canvas) {
 	if below := len(l.rows) - top - height; below > 0 {
 		more = f.MoreRows(below)
 	}
-	paint.Heading(c, isFocused, title, more...)
+	paint.Heading(c, title, more...)
 }
 
 // endOf returns the row of the next item after a row, or else the number of rows.

@@ -113,7 +113,7 @@ func DrawStore(f *frame.Frame, c grid.Canvas) {
 		more = f.MoreRows(below)
 	}
 	title := []paint.Piece{paint.In(paint.Title, f.T("stores")), paint.Label("  " + f.F("%s after step %d", t.name, f.At))}
-	paint.Heading(c, f.Focus == frame.StoresPane, title, more...)
+	paint.Heading(c, title, more...)
 }
 
 func (t storeTable) hasChanged(key string) bool {

@@ -114,7 +114,7 @@ func drawVariables(f *frame.Frame, c grid.Canvas) {
 	if f.Cursors[frame.SourcePane].Kind == frame.Nothing {
 		key = keyHint(f, keyaction.Inspect, "enter", does)
 	}
-	paint.Heading(c, false, paint.CellOf(paint.Title, f.F("variables before line %d", f.Walk.Line().Line)), key...)
+	paint.Heading(c, paint.CellOf(paint.Title, f.F("variables before line %d", f.Walk.Line().Line)), key...)
 	f.HitClickOnly(frame.SourcePane, c, grid.Rect{W: c.W(), H: c.H()}, frame.Item{Kind: frame.Variable})
 }
 

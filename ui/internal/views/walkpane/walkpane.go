@@ -51,7 +51,7 @@ func keyHint(f *frame.Frame, action keyaction.ID, usual, does string) []paint.Pi
 
 // drawCalls draws the calls around the present one. A click on a row goes there.
 func drawCalls(f *frame.Frame, c grid.Canvas) {
-	c = paint.Heading(c, false, paint.CellOf(paint.Title, f.T("calls")), keyHint(f, keyaction.Calls, "L", f.Within("key", "choose"))...)
+	c = paint.Heading(c, paint.CellOf(paint.Title, f.T("calls")), keyHint(f, keyaction.Calls, "L", f.Within("key", "choose"))...)
 	calls, present := f.Walk.Calls()
 	top := max(min(present-c.H()/3, len(calls)-c.H()), 0)
 	for i := top; i < min(top+c.H(), len(calls)); i++ {

@@ -1,0 +1,136 @@
+package scene
+
+import (
+	"slices"
+	"strconv"
+
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/views/ringview"
+	"raftviz/ui/paint"
+	"raftviz/ui/screen/keyaction"
+)
+
+// This file draws the rows around the view: the header, and the top bar with the tabs.
+
+// drawBars draws the header and the tabs.
+func drawBars(f *frame.Frame, c grid.Canvas, l *frame.Layout) {
+	if f.WayBack != "" && f.Lesson != nil { // it must be in the top row, also above a centered slide
+		l.Header.Y = 0
+	}
+	isDescribed := drawTopBar(f, c.Sub(l.Tabs), l)
+	hasTimeline := l.Panes[frame.TimelinePane].Y == l.Header.Y && !l.Panes[frame.TimelinePane].Empty()
+	if l.HasFrames && l.Panes[frame.NodesPane].H > 1 {
+		drawClusterTitle(f, c, l, hasTimeline && !isDescribed && f.Lesson == nil)
+	}
+	row := c.Sub(l.Header)
+	if status := statusOf(f); l.Status == l.Foot && status.Line+status.Note != "" {
+		l.Panes[frame.TimelinePane] = grid.Rect{}
+		if l.Header == l.Foot {
+			drawSlideHeader(f, grid.Canvas{}) // for its alerts
+			return
+		}
+	}
+	switch {
+	case f.Lesson != nil && f.Lesson.Presented && !f.Lesson.UsesTimeline:
+		drawSlideHeader(f, row)
+	case l.IsSmall:
+		smallHeader(f, row, hasBoxes(l))
+	case isDescribed || hasTimeline:
+		header(f, inBorder(row, l), l, [][]paint.Piece{nil})
+	default:
+		header(f, inBorder(row, l), l, titles(f, l.Screen.W))
+	}
+	if hasTimeline && !c.Sub(l.Panes[frame.TimelinePane]).IsBlank() {
+		l.Panes[frame.TimelinePane] = grid.Rect{}
+	}
+	if len(f.Breakpoints) > 0 && l.Panes[frame.TimelinePane].Empty() { // the timeline would name them
+		row.Text(0, 0, paint.Accent, frame.BreakSign)
+	}
+}
+
+// inBorder returns the part of a row that leaves a piece of the border at each end.
+func inBorder(row grid.Canvas, l *frame.Layout) grid.Canvas {
+	if !l.HasFrames {
+		return row
+	}
+	return row.Sub(grid.Rect{X: 1, W: row.W() - 2, H: 1})
+}
+
+// drawTopBar draws the name of the program, the tabs and what the cluster is, as far as they fit. It reports whether the last
+// one does. For a student, that comes first.
+func drawTopBar(f *frame.Frame, c grid.Canvas, l *frame.Layout) (isDescribed bool) {
+	const name = " raftviz "
+	if c.H() == 0 {
+		return false
+	}
+	labels, x := tabLabels(f, f.Ring && (l.Ring.Nodes > 0 || f.Page != frame.ClusterPage || f.HasExact())), 1
+	width, gap := 0, 2
+	for _, label := range labels {
+		width += paint.Width(label) + gap
+	}
+	if c.W() < wideTabs {
+		width, gap = width-len(labels), 1
+	}
+	description := titles(f, c.W())[0]
+	if f.InClass && f.Lesson == nil && l.HasFrames {
+		x, isDescribed = paint.Write(c, x, 0, c.W(), description...)+gap+1, true
+	} else if len(name)+width < c.W() && l.HasFrames {
+		x = c.Text(0, 0, paint.Leader, name) + 2
+	}
+	var active grid.Rect
+	if x+width-gap <= c.W() {
+		active = drawTabs(f, c, x, gap, labels)
+		x += width
+	}
+	isInHeader := !l.HasFrames || l.Header.Y < l.Tabs.Y && !l.Header.Empty()
+	switch offer := ringview.Switch(f); {
+	case f.Zoom != frame.NoPane && drawZoomKey(f, c, x):
+	case !l.HasFrames && l.Ring.Nodes > 0 && x+paint.Width(offer) < c.W():
+		ringview.DrawSwitch(f, c, c.W()-1-paint.Width(offer), offer)
+	case !isInHeader && !isDescribed && x+paint.Width(description) < c.W():
+		paint.WriteRight(c, c.W()-1, 0, description...)
+		isDescribed = true
+	}
+	c.Select()
+	c.Sub(active).Restyle(func(grid.Style) grid.Style { return paint.Filled(paint.Accent) })
+	return isDescribed
+}
+
+// wideTabs is the screen width that the tabs need for their usual gaps, and for the key of a zoomed pane.
+const wideTabs = 92
+
+// tabLabels returns the names of the views with their keys. hasRing is set if the first one is the ring.
+func tabLabels(f *frame.Frame, hasRing bool) (labels [][]paint.Piece) {
+	for i, p := range frame.PagesOf(f.Recorded()) {
+		name := f.T(p.String())
+		if p == frame.ClusterPage && hasRing {
+			name = f.T("ring")
+		}
+		labels = append(labels, []paint.Piece{paint.In(paint.Accent, f.Key(keyaction.View(p).Name(), strconv.Itoa(i+1))), paint.Label(" " + name)})
+	}
+	return labels
+}
+
+// drawTabs draws the tabs from column x on, and returns the place of the active one.
+func drawTabs(f *frame.Frame, c grid.Canvas, x, gap int, labels [][]paint.Piece) (active grid.Rect) {
+	for i, p := range frame.PagesOf(f.Recorded()) {
+		end := paint.Write(c, x, 0, c.W(), labels[i]...)
+		if p == f.Page {
+			active = grid.Rect{X: x - 1, W: end - x + 2, H: 1}
+		}
+		f.Hit(frame.NoPane, c, grid.Rect{X: x, W: end - x, H: 1}, frame.Item{Kind: frame.Tab, Number: uint64(p)})
+		x = end + gap
+	}
+	return active
+}
+
+// drawZoomKey names the key that shows all panes again, if the row has room from column x on. It reports whether it has.
+func drawZoomKey(f *frame.Frame, c grid.Canvas, x int) bool {
+	names := []string{f.T("all panes"), f.T("panes")}
+	i := slices.IndexFunc(names, func(name string) bool { return x+grid.Width("z "+name) < c.W() })
+	if i >= 0 {
+		drawKeyAtEnd(f, c, frame.Hint{Key: f.Key(keyaction.Zoom.Name(), "z"), Does: names[i], Action: "zoom"})
+	}
+	return i >= 0
+}
