@@ -232,8 +232,8 @@ func (h *home) shown(m *Model) *frame.Home {
 		about += "\n\n" + subject.Sentences(sayRescued(m, h.rescued), m.F("Press %s for the list.", rescuedKey))
 	}
 	shown := &frame.Home{
-		About: about,
-		Last:  m.F("%s or :%s opens this screen again at any time.", m.KeyOf(keyaction.HomeScreen), homeWord), Chosen: h.selected(items),
+		About: about, Picture: homePicture(m),
+		Last: m.F("%s or :%s opens this screen again at any time.", m.KeyOf(keyaction.HomeScreen), homeWord), Chosen: h.selected(items),
 	}
 	if s.Error || s.Busy || s.Explains {
 		shown.Note, shown.Error = s.Note, s.Error

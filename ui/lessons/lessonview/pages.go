@@ -11,11 +11,10 @@ import (
 
 // This file shows where the reader is in the lesson.
 
-// drawPages lists the pages around the shown one at the bottom of a canvas, if it has room for them.
-func drawPages(f *frame.Frame, c grid.Canvas) {
-	const rows = 7
+// drawPages lists so many pages around the shown one at the bottom of a canvas, if it has room for them.
+func drawPages(f *frame.Frame, c grid.Canvas, rows int) {
 	l := f.Lesson
-	if c.H() <= rows || len(l.Pages) < rows || l.Step == nil {
+	if rows = min(rows, len(l.Pages)); c.H() <= rows || l.Step == nil {
 		return
 	}
 	c = paint.Heading(c.Sub(grid.Rect{Y: c.H() - rows - 1, W: c.W(), H: rows + 1}), paint.CellOf(paint.Dim, f.T("Pages")))
