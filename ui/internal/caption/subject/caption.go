@@ -122,7 +122,8 @@ func (t teller) work() Caption {
 	case v.Story != "":
 		return Caption{Topic: Story, first: step, optional: v.Story}
 	}
-	if step == "" && v.ByKey && !s.in.Plays { // a key must have an answer
+	answersKey, narratesPlay := v.ByKey && !s.in.Plays, v.Narrates && s.in.Plays
+	if step == "" && (answersKey || narratesPlay) { // the caption must not be blank
 		step = t.lastStep()
 	}
 	if step == "" {
