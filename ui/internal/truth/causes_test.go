@@ -16,7 +16,7 @@ func init() {
 	speakers = append(speakers, &speaker{
 		name: "causes", source: []string{"cluster/explain/readycause/"}, steps: 3, speak: askForCauses,
 		checks: causeReadyChecks().and(causeCallChecks(), causeAddedChecks(), causeChangeChecks(), causeOriginChecks(), messageFateChecks(), causeReplayChecks(),
-			noReadyChecks(), lackChecks(), commitChecks(), unsentChecks(), moveChecks(), flowChecks(),
+			noReadyChecks(), lackChecks(), commitChecks(), unsentChecks(), moveChecks(), flowChecks(), unusualChecks(),
 			onlyOfPrograms(causeProgramChecks()),
 			wording("%s", "  %s", ", ", "; ", "none", "changes %s", "progress of %v: %s", "message #%d: %s", "… %d more calls",
 				`why: steps %d-%d have no message #%d; "show messages" and "show ready N" have the numbers`),
@@ -32,6 +32,7 @@ func init() {
 func askForCauses(m *moment) {
 	askForLacks(m)
 	askForReasons(m)
+	askForUnusual(m)
 	for _, n := range m.v.Nodes {
 		m.ask(topic{asked: fmt.Sprint("why ready ", n.ID), id: n.ID})
 		m.ask(topic{asked: fmt.Sprint("why ready ", n.ID, " 3"), id: n.ID})

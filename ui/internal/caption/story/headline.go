@@ -3,14 +3,15 @@ package story
 import (
 	"slices"
 
+	"raftviz/cluster/explain/readycause"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
 // This file finds the event with which the caption of a step must begin. Package membernews has the changes of the members.
 
-// headline returns the sentence for a change of role or a leader's commit in the step. It returns nil if the step has none, or
-// if the line tells it already.
+// headline returns the sentence for a change of role, a leader's commit, or a read that has asked nobody. It returns nil if the
+// step has none, or if the line tells it already.
 func (t *teller) headline(l Line) *say.Text {
 	if t.at == 0 {
 		return nil
@@ -24,6 +25,8 @@ func (t *teller) headline(l Line) *say.Text {
 		return newRole(s, n)
 	case was.Role == view.Leader && n.Commit > was.Commit && !l.tellsCommitAfter(was.Commit):
 		return say.New("%v has committed its log up to index %d.", n.ID, n.Commit)
+	default:
+		return readycause.SayReadWithoutQuorum(s)
 	}
 	return nil
 }

@@ -29,7 +29,7 @@ type Line struct {
 	// Heartbeats is for a reader who knows Text already. It is nil unless the leader has begun a round of heartbeats since
 	// the line ended.
 	Heartbeats *say.Text
-	// Event is a change of role or a commit in this very step, nil if there is none or if Text tells it.
+	// Event is a change of role, a commit or an unusual read in this very step, nil if there is none or if Text tells it.
 	Event *say.Text
 	// began is the step in which the told part of the story began.
 	began int

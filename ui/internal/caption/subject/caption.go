@@ -62,12 +62,13 @@ const maxCaption = 145
 //
 //  1. the event of the step: a change of the members (package membernews), of a role or of the commit index
 //  2. the tick (package ticksummary), the Ready, or the step and the story (package story), which begins with a crash
-//  3. the reasons why the leader sends what it sends (readycause.Reason), as far as they fit
+//  3. what was unusual (readycause.Unusual), and the reasons why the leader sends what it sends (readycause.Reason), as
+//     far as they fit
 //
 // A reason never takes the place of another sentence, but for the optional one.
 func (s Subject) Caption(v Voice) Caption {
 	t := teller{s, v}
-	c := t.withReasons(t.withMembers(t.withEvent(t.caption())))
+	c := t.withUnusual(t.withReasons(t.withMembers(t.withEvent(t.caption()))))
 	if c.Way = t.passed(); c.Way != "" {
 		c.Topic = max(c.Topic, Step)
 	}

@@ -1,14 +1,20 @@
 package subject
 
 import (
+	"slices"
+	"strings"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
 	"raftviz/cluster/command"
 	"raftviz/cluster/explain/readycause"
 	"raftviz/cluster/say"
+	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/caption/story"
 )
 
-// This file adds to a caption why the leader sends what it sends.
+// This file adds to a caption why the leader sends what it sends, and what was unusual.
 
 // causes finds no reason if the caption must not explain, or if nobody could read it.
 func (t teller) causes() readycause.Finder {
@@ -37,6 +43,34 @@ func (t teller) withReasons(c Caption) Caption {
 	}
 	c.room = t.Room
 	return c
+}
+
+// withUnusual adds the newest unusual input on the way to the shown step.
+func (t teller) withUnusual(c Caption) Caption {
+	if text := t.unusual(c.first + c.optional); text != nil && c.Topic != Example {
+		c.Topic, c.reasons = max(c.Topic, Step), slices.Insert(c.reasons, 0, t.Say(text))
+	}
+	return c
+}
+
+// unusual returns nil for nothing. It skips the events that the text `told` has. Package membernews tells of ignored
+// snapshots, and a tick of ignored heartbeats and vote requests.
+func (t teller) unusual(told string) *say.Text {
+	in, from := t.about.in, t.beginOfReasons()
+	if in.isAboutTick() {
+		from = in.Tick.Before.Step
+	} else if GoesByReady(t.Line) {
+		from = in.previousTake(in.ownStep().Step)
+	}
+	return t.causes().Unusual(from, func(s *view.Step) bool {
+		return slices.ContainsFunc(s.Events, func(e view.Event) bool {
+			if e.Kind != view.Ignored && e.Kind != view.VoteIgnored {
+				return false
+			}
+			isOfTick := in.isAboutTick() && (s.Message.Type == raftpb.MsgHeartbeat || e.Kind == view.VoteIgnored)
+			return isOfTick || s.Message.Snapshot != nil || strings.Contains(told, t.Say(e))
+		})
+	})
 }
 
 // beginOfReasons returns the step before the shown one, or before the command that has run many steps.
