@@ -286,7 +286,22 @@ func tickRoutineChecks() checks {
 				return !leads(n) && ticks == max(s.int(2)-s.int(1), 1) && int(n.ElectionElapsed) == s.int(1)
 			})
 		}),
-		"%v still leads the older term %d.": fact(func(s *statement) bool { return leadsTerm(s, 0) && s.number(1) < s.leader().Term }),
+		"Nobody leads, so the nodes wait for an election timeout. The timer of %s is nearest: %d of %d.": prediction(func(s *statement) bool {
+			left := max(s.int(2)-s.int(1), 1)
+			isNoNearer := func(n *view.Node) bool {
+				if !n.Up || !isPromotable(n) {
+					return !leads(n)
+				}
+				ticks, _ := s.ticksUntilTimeout(n)
+				return n.Role == view.Follower && ticks >= left
+			}
+			return every(s.v.Nodes, isNoNearer) && s.eachNode(0, func(n *view.Node) bool {
+				ticks, _ := s.ticksUntilTimeout(n)
+				return ticks == left && int(n.ElectionElapsed) == s.int(1)
+			})
+		}),
+		"%v has got an acknowledgement from %s.": fact(func(s *statement) bool { return s.acknowledgesInTick(s.nodeIDs(1), s.nodeID(0)) }),
+		"%v still leads the older term %d.":      fact(func(s *statement) bool { return leadsTerm(s, 0) && s.number(1) < s.leader().Term }),
 	}
 }
 
@@ -341,11 +356,35 @@ func ofTickRow(holds func(s *statement, was, n *view.Node) bool) check {
 	return fact(func(s *statement) bool { return holds(s, s.beforeTick(s.id), s.subject()) })
 }
 
+// acknowledgesInTick reports whether the tick has delivered an acknowledgement of each follower to a leader.
+func (s *statement) acknowledgesInTick(followers []view.NodeID, leader view.NodeID) bool {
+	return len(followers) > 0 && every(followers, func(id view.NodeID) bool {
+		return s.tickDelivers(leader, func(m *view.Message, was *view.Node) bool {
+			return leads(was) && m.From == id && m.Type == raftpb.MsgAppResp && !m.Reject
+		})
+	})
+}
+
 func tickRowChecks() checks {
 	return checks{
-		"voted for %v":     ofTickRow(func(s *statement, _, n *view.Node) bool { return n.Vote == s.nodeID(0) && s.tickHas(n.ID, view.Voted) }),
-		"voted for itself": ofTickRow(func(_ *statement, was, n *view.Node) bool { return n.Vote == n.ID && n.Term > was.Term }),
-		"term %d→%d":       ofTickRow(func(s *statement, was, n *view.Node) bool { return was.Term == s.number(0) && n.Term == s.number(1) }),
+		"appended %s": fact(func(s *statement) bool {
+			index := indexesIn(s.text(0)).First
+			return s.subject().Log.Last() == index && s.anyStepOfTick(s.id, func(_ *view.Step, was, now *view.Node) bool {
+				return isUp(was) && was.Log.Term(index) != now.Log.Term(index)
+			})
+		}),
+		"rejected a MsgApp": fact(func(s *statement) bool {
+			return s.anyStep(1, s.at, func(step *view.Step) bool {
+				isRejection := func(e *view.Event) bool {
+					return e.Kind == view.Raft && strings.Contains(e.Reason.String(), "rejected MsgApp")
+				}
+				return step.Node == s.id && hasEvent(step, isRejection)
+			})
+		}),
+		"acknowledged by %s": fact(func(s *statement) bool { return s.acknowledgesInTick(s.nodeIDs(0), s.id) }),
+		"voted for %v":       ofTickRow(func(s *statement, _, n *view.Node) bool { return n.Vote == s.nodeID(0) && s.tickHas(n.ID, view.Voted) }),
+		"voted for itself":   ofTickRow(func(_ *statement, was, n *view.Node) bool { return n.Vote == n.ID && n.Term > was.Term }),
+		"term %d→%d":         ofTickRow(func(s *statement, was, n *view.Node) bool { return was.Term == s.number(0) && n.Term == s.number(1) }),
 		"commit %d→%d": ofTickRow(func(s *statement, was, n *view.Node) bool {
 			return was.Commit == s.number(0) && n.Commit == s.number(1)
 		}),

@@ -8,6 +8,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/caption/story"
 	"raftviz/ui/internal/caption/ticksummary"
 )
 
@@ -103,12 +104,12 @@ func (t teller) wholeTick() Caption {
 	tick := t.about.in.Tick
 	texts := say.Each(tick.News(), func(n ticksummary.News) *say.Text { return n.Text })
 	if len(texts) == 0 {
-		texts = tick.Routine()
+		texts = append(t.minorNews(), tick.Routine()...)
 	} else {
 		texts = slices.Insert(texts, 1, ticksummary.DiskWaits(tick.After)...)
 	}
-	if story := t.skippedChange(); story != nil && !tick.HasLoss() {
-		texts = append([]*say.Text{story}, texts...) // the tick's own news only say that the entry is committed
+	if skipped := t.skippedChange(); skipped != nil && !tick.HasLoss() {
+		texts = append([]*say.Text{skipped}, texts...) // the tick's own news only say that the entry is committed
 	}
 	c := Caption{Topic: Tick, first: t.Say(texts[0])}
 	for _, text := range texts[1:] {
@@ -117,6 +118,17 @@ func (t teller) wholeTick() Caption {
 		}
 	}
 	return c
+}
+
+// minorNews returns what must come before the heartbeats of a tick without news: the caption of its last Ready that has
+// something new, and an unusual input.
+func (t teller) minorNews() []*say.Text {
+	in := t.about.in
+	var ready *say.Text
+	if take := in.Tick.LastNewReady(in.Kept); take > 0 {
+		ready = story.ReadyAt(in.Kept.Step, in.Oldest, take)
+	}
+	return slices.DeleteFunc([]*say.Text{ready, t.unusual("")}, func(text *say.Text) bool { return text == nil })
 }
 
 // skippedChange returns the story if a node has skipped a committed membership change in the tick, and else nil.

@@ -7,6 +7,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/explain/notation"
+	"raftviz/cluster/explain/why"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -42,7 +43,8 @@ func (s *Summary) News() (all []News) {
 
 // Routine returns the sentences for a summary without news, the most important first.
 func (s *Summary) Routine() []*say.Text {
-	all := append(DiskWaits(s.After), s.slowClock(), SplitVote(s.After), s.passedCheck(), s.heartbeats(), s.staleLeader(), s.staleHeartbeat(), s.nearestTimeout())
+	all := append(DiskWaits(s.After), s.slowClock(), SplitVote(s.After), s.acknowledged(), s.passedCheck(), s.heartbeats())
+	all = append(all, s.staleLeader(), s.staleHeartbeat(), s.nearestTimeout())
 	if all = slices.DeleteFunc(all, func(t *say.Text) bool { return t == nil }); len(all) > 0 {
 		return all
 	}
@@ -204,6 +206,16 @@ func (s *Summary) learntCommit(r *Row) *say.Text {
 	return say.New("The commit index %d has reached %s.", r.Now.Commit, list(s.where(hasLearnt)))
 }
 
+// acknowledged tells of the acknowledgements that a leader has got.
+func (s *Summary) acknowledged() *say.Text {
+	for _, r := range s.Rows {
+		if ids := r.acknowledgers(); ids != nil {
+			return say.New("%v has got an acknowledgement from %s.", r.Now.ID, list(ids))
+		}
+	}
+	return nil
+}
+
 // heartbeats tells whose timers the heartbeats of the newest leader have reset, or else what has become of them.
 func (s *Summary) heartbeats() *say.Text {
 	leader := s.After.Leader()
@@ -254,11 +266,15 @@ func (s *Summary) nearestTimeout() *say.Text {
 	if ids == nil {
 		return nil
 	}
+	isOfAll := !slices.ContainsFunc(s.Rows, func(r Row) bool { return r.ResetBy != nil })
 	first := v.Node(slices.MinFunc(ids, func(a, b view.NodeID) int { return cmp.Compare(left(a), left(b)) }))
 	ids = slices.DeleteFunc(ids, func(id view.NodeID) bool {
 		n := v.Node(id)
 		return n.ElectionElapsed != first.ElectionElapsed || n.ElectionTimeout != first.ElectionTimeout || n.ClockSkew != first.ClockSkew
 	})
+	if isOfAll && awaitsTimeout(v) {
+		return say.New("Nobody leads, so the nodes wait for an election timeout. The timer of %s is nearest: %d of %d.", list(ids), first.ElectionElapsed, first.ElectionTimeout)
+	}
 	text := say.New("The election timer of %s is at %d of %d.", list(ids), first.ElectionElapsed, first.ElectionTimeout)
 	if first.ClockSkew != 0 {
 		text = say.New("%s With a clock at %d%%, the rest takes at most %d ticks.", text, first.ClockPercent(), ticksToTimeout(first))
@@ -267,6 +283,15 @@ func (s *Summary) nearestTimeout() *say.Text {
 		return say.New("Nobody leads. %s", text)
 	}
 	return text
+}
+
+// awaitsTimeout reports whether only followers run, whose timers all count alike, and nothing else is pending.
+func awaitsTimeout(v *view.View) bool {
+	isBusy := func(n *view.Node) bool {
+		return n.Up && (n.Role != view.Follower || n.StalledTicks > 0 || why.HasUnfinishedReady(n))
+	}
+	isQuiet := len(v.Messages) == 0 && !slices.ContainsFunc(v.Nodes, isBusy)
+	return isQuiet && !v.HasRemote() && !v.HasOwnSpeeds() && SplitVote(v) == nil && !why.StandingOf(v).QuorumLost
 }
 
 // staleLeader tells of a leader that another one has replaced.

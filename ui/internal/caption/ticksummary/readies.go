@@ -1,6 +1,8 @@
 package ticksummary
 
 import (
+	"slices"
+
 	"raftviz/cluster/explain/notation"
 	"raftviz/cluster/history"
 	"raftviz/cluster/view"
@@ -32,6 +34,21 @@ func (s *Summary) MainReady(id view.NodeID) (main *Ready) {
 		}
 	}
 	return main
+}
+
+// LastNewReady returns the step of the last Ready that has entries, reads, or a message that is neither a heartbeat nor a
+// repeat. It returns 0 for none.
+func (s *Summary) LastNewReady(kept *history.Kept) int {
+	isNew := func(m *view.Message) bool {
+		return slices.ContainsFunc(s.Waves, func(w Wave) bool { return slices.Contains(w.News[m.To], m) || slices.Contains(w.News[m.From], m) })
+	}
+	for _, taken := range slices.Backward(s.Readies) {
+		rd := kept.Step(taken.Step).NewReady()
+		if rd != nil && (len(rd.Entries)+len(rd.CommittedEntries)+len(rd.ReadStates) > 0 || slices.ContainsFunc(rd.Messages, isNew)) {
+			return taken.Step
+		}
+	}
+	return 0
 }
 
 // MainNode returns the node that a tick which has ended is about. That is the given one, unless another one has a more

@@ -3,6 +3,7 @@ package ticksummary
 import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/explain/notation"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -46,7 +47,41 @@ func (s *Summary) Changes(r *Row) (all []Change) {
 	} else if r.hasNewVote() && n.Vote == n.ID && !leads(n) {
 		add(say.New("voted for itself"), false)
 	}
+	add(r.replication(len(all) == 0), false)
 	return s.withTimers(r, all)
+}
+
+// maxRowData is the number of columns for the content of an entry in a row.
+const maxRowData = 12
+
+// replication tells of a new last entry that is not committed yet. If the row has no other news, it also tells of a
+// rejection or an acknowledgement. It returns nil for nothing.
+func (r *Row) replication(isAlone bool) *say.Text {
+	was, n := r.Was, r.Now
+	if was.Unknown.Has(view.FactLog) || r.way != nil { // the no-op entry belongs to the election
+		return nil
+	}
+	e := n.Log.Entry(n.Log.Last())
+	switch isNew := e != nil && e.Index > n.Commit && e.Term != was.Log.Term(e.Index); {
+	case isNew:
+		return say.New("appended %s", notation.Writer{}.SayEntry(e, maxRowData))
+	case !isAlone:
+	case r.hasRejected:
+		return say.New("rejected a MsgApp")
+	case r.acknowledgers() != nil:
+		return say.New("acknowledged by %s", list(r.acknowledgers()))
+	}
+	return nil
+}
+
+// acknowledgers returns the followers whose match has risen on a leader.
+func (r *Row) acknowledgers() (ids []view.NodeID) {
+	for _, p := range r.Now.Progress {
+		if p.ID != r.Now.ID && p.Match > r.Was.ProgressOf(p.ID).Match {
+			ids = append(ids, p.ID)
+		}
+	}
+	return ids
 }
 
 // GaveWayTo reports whether a message of a peer has made the node step down. r can be nil.

@@ -119,6 +119,8 @@ type Row struct {
 	// overwrote is the node's first event of that kind. unsaved has the entries that its last crash has lost. Both can be nil.
 	overwrote *view.Event
 	unsaved   *lostEntries
+	// hasRejected is set if the node has rejected a MsgApp.
+	hasRejected bool
 	// answered and added are the voters that have counted in a leader's quorum check: see explainCheck.
 	answered, added []view.NodeID
 }
@@ -334,6 +336,7 @@ func (r *Row) addEvent(step *view.Step, e *view.Event) {
 		if m.Type == raftpb.MsgSnap {
 			r.sentSnapshot = m
 		}
+		r.hasRejected = r.hasRejected || m.Type == raftpb.MsgAppResp && m.Reject
 	}
 	switch {
 	case e.Kind == view.Took:

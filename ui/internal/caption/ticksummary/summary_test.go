@@ -44,7 +44,9 @@ const (
 
 func TestTheMostImportantEventComesFirst(t *testing.T) {
 	for _, c := range []struct{ script, want string }{
-		{"run 14 settled", "Nobody leads. The election timer of n3 is at 14 of 15."},
+		{"run 14 settled", "Nobody leads, so the nodes wait for an election timeout. The timer of n3 is nearest: 14 of 15."},
+		{led + "crash 3; run 3 settled", "Nobody leads, so the nodes wait for an election timeout. The timer of n2 is nearest: 3 of 12."},
+		{"cluster nodes=5;" + led + "link 1->5 delay=2; put x 1; run 2 settled", "n5 has got an acknowledgement from n1."},
 		{"run 15 settled", "The election timer of n3 ran out. n3 has won the election, and leads term 2."},
 		{"cluster delay=1; run 15 settled", "The election timer of n3 ran out. n3 has started an election for term 2."},
 		{led, "A heartbeat of n3 has reset the election timer of n1 and n2."},
@@ -142,6 +144,23 @@ func TestANodeThatCannotCampaignHasNoTicksLeft(t *testing.T) {
 	}
 }
 
+func TestTheNodesWaitForATimeoutOnlyIfNothingElseDecides(t *testing.T) {
+	for what, script := range map[string]string{
+		"no majority":      led + "crash 3; crash 1; run 3 settled",
+		"a stall":          "settle; stall 3 9; run 3 settled",
+		"a message":        "cluster delay=3; settle; campaign 1; settle; crash 1; run 2 settled",
+		"a candidate":      "settle; isolate 1; campaign 1; run 2 settled",
+		"a Ready":          "tick all",
+		"a slow clock":     "settle; clock 3 50%; run 3 settled",
+		"a split vote":     "settle; campaign 1; campaign 2; campaign 3; settle; run 1 settled",
+		"a late heartbeat": led + "link 3->2 delay=1; isolate 1; run 1 settled; crash 3; heal; run 1 settled",
+	} {
+		if got := last(t, script).nearestTimeout().String(); !strings.Contains(got, "The election timer of") {
+			t.Errorf("%s: %s", what, got)
+		}
+	}
+}
+
 func TestARowHasTheChangesAndRaftsComparison(t *testing.T) {
 	for _, c := range []struct {
 		script            string
@@ -157,6 +176,8 @@ func TestARowHasTheChangesAndRaftsComparison(t *testing.T) {
 		{withCheck + "run 5", 3, "sent heartbeats, passed its quorum check", "electionElapsed 10 ≥ electionTimeout 10, heartbeatElapsed 1 ≥ heartbeatTimeout 1"},
 		{withCheck + "isolate 3; run 15", 3, "leader→follower, timer 0 of 16", "electionElapsed 10 ≥ electionTimeout 10"},
 		{"settle; timeout 1 15; timeout 2 15; run 15", 1, "timeout→candidate→follower, term 1→2, outvoted, timer 0 of 17", "electionElapsed 15 ≥ randomizedElectionTimeout 15"},
+		{led + "link all delay=1; put x 1; run 1 settled", 1, "appended the entry 2/5 (x=1), timer 1→0", "electionElapsed 1 < randomizedElectionTimeout 17"},
+		{"cluster delay=1; run 17 settled", 3, "candidate→leader", "electionElapsed 2 < randomizedElectionTimeout 17"},
 		{led + "stall 1 5; run 2", 1, "stalled", ""},
 		{led + "crash 1; run 1", 1, "", ""},
 		{briefLead, 3, "timeout→candidate→leader→down", "electionElapsed 15 ≥ randomizedElectionTimeout 15"},
