@@ -175,8 +175,8 @@ var freePlayKeys = []keyaction.ID{keyaction.Play, keyaction.NextTick, keyaction.
 func (l *lessonMode) FirstKeys(m *screen.Model, ofLesson []frame.Hint) (keys []frame.Hint, more bool) {
 	keys = l.hints(m, ofLesson)
 	if l.AwaitsMove(m) && !l.walk.Attempt.Reached {
-		isOther := func(h frame.Hint) bool { return h.Action != keyaction.LessonNext.Name() }
-		keys = slices.DeleteFunc(keys, isOther)
+		isHidden := func(h frame.Hint) bool { return h.Action != keyaction.LessonNext.Name() || l.awaitsFirstMove(m) }
+		keys = slices.DeleteFunc(keys, isHidden)
 		if m.Role().Rights().Presents && l.goesOnFromSolution() { // a slide can lack the row of the task's keys
 			keys = append(keys, frame.Hint{Key: m.KeyOf(keyaction.LessonSkip), Does: m.Within("key", "go on from the solution"), Action: keyaction.LessonSkip.Name()})
 		}

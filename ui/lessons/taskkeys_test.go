@@ -294,3 +294,39 @@ func TestTheSnapshotOfTheMenuObeysATask(t *testing.T) {
 		}
 	}
 }
+
+func TestSpaceMakesNoFirstMoveInATask(t *testing.T) {
+	t.Parallel()
+	for _, name := range []string{"tour", "save-before-send"} {
+		l := walkthrough.OwnLesson("en", name)
+		s := openTask(t, l, l.Tasks()[0])
+		s.Press("tab")
+		if slices.Contains(bottomLine(s.M), "space") {
+			t.Errorf("%s offers space:\n%s", name, s.M.View())
+		}
+		at, selected := s.M.At(), s.M.Frame().Selected
+		s.Press(" ", " ", " ")
+		if s.M.At() != at || s.M.Frame().Selected != selected || s.M.State().Task.Moves != 0 {
+			t.Errorf("%s: space has changed the cluster or the node:\n%s", name, s.M.View())
+		}
+		s.Shows("this is a task", "X skips it")
+		if s.Press("right", " "); s.M.At() != at+2 {
+			t.Errorf("%s: after → and space, the step is %d, want %d", name, s.M.At(), at+2)
+		}
+	}
+}
+
+func TestATaskOffersAKeyThatStepsBeforeTheFirstMove(t *testing.T) {
+	t.Parallel()
+	l := walkthrough.OwnLesson("en", "save-before-send")
+	openTask(t, l, l.Tasks()[0]).Shows("→ step")
+}
+
+func TestSpaceGoesThroughTheSetupOfATask(t *testing.T) {
+	t.Parallel()
+	s := openLesson(t, 80, 24, withTask)
+	at := s.M.At()
+	if s.Press("left", " "); s.M.At() != at {
+		t.Errorf("the step is %d, want %d", s.M.At(), at)
+	}
+}

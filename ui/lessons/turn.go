@@ -50,6 +50,9 @@ func (l *lessonMode) next(m *screen.Model) {
 	case l.urgeAnswer(m):
 	case w.OpenTask() != nil && w.Attempt.Reached:
 		l.leaveTask(m)
+	case l.awaitsFirstMove(m):
+		m.ShowNote(m.F("this is a task: the keys below solve it, %s gives a hint, and %s skips it",
+			m.KeyOf(keyaction.LessonHint), m.KeyOf(keyaction.LessonSkip)))
 	case w.OpenTask() != nil:
 		l.passTask(m)
 	case l.midStep(m):
@@ -144,7 +147,13 @@ func (l *lessonMode) nextHint(m *screen.Model) string {
 
 // whyNoNextPage is whyStillSolving for a reader. A presenter's key always turns the page.
 func (l *lessonMode) whyNoNextPage(m *screen.Model) string {
-	return screen.Unless(l.walk.Presents != nil, l.whyStillSolving(m))
+	return screen.Unless(l.walk.Presents != nil || l.awaitsFirstMove(m), l.whyStillSolving(m))
+}
+
+// awaitsFirstMove reports whether a reader is at the start of a task. The key that has turned the pages then runs no step,
+// because the reader may press it out of habit.
+func (l *lessonMode) awaitsFirstMove(m *screen.Model) bool {
+	return l.walk.Presents == nil && l.AwaitsMove(m) && m.State().Task.Moves == 0
 }
 
 // guardsSolution reports whether a slip of the remote control must not play the solution. In a class, each student would
