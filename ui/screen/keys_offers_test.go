@@ -59,14 +59,22 @@ func (s *screen) acceptOffer(r *rand.Rand) string {
 		offers = append(offers, []string{"p", "enter", "enter"})
 	}
 	warned := map[string]bool{}
-	addItems := func(key string, items []Item) {
+	var addItems func(key string, items []Item)
+	addItems = func(key string, items []Item) {
 		for _, it := range items {
 			if isChoice := !it.IsHeading && it.disabled == ""; isChoice && !it.Complete && !strings.HasPrefix(it.Line, "wipe") { // a wipe can violate safety
-				if asksWhetherToWait := key == "m" && it.Act != nil; asksWhetherToWait {
-					offers, warned["m "+it.Key+" n"] = append(offers, []string{key, it.Key, "n"}), true
+				if key == "m" && it.Key == removeKey && strings.Contains(it.Does, "the leader") { // the list of the members asks first
+					id := s.M.view().Leader()
+					key, it := key+" "+it.Key, removalOf(s.M, id)
+					it.Key = fmt.Sprint(uint64(id))
+					addItems(key, []Item{it})
 					continue
 				}
-				offers, warned[key+" "+it.Key] = append(offers, []string{key, it.Key}), it.warning != ""
+				if asksWhetherToWait := key != "f" && it.Act != nil; asksWhetherToWait {
+					offers, warned[key+" "+it.Key+" n"] = append(offers, append(strings.Fields(key), it.Key, "n")), true
+					continue
+				}
+				offers, warned[key+" "+it.Key] = append(offers, append(strings.Fields(key), it.Key)), it.warning != ""
 			}
 		}
 	}

@@ -101,3 +101,36 @@ func TestARemovalIsNeverRed(t *testing.T) {
 		s.Shows("n2 was removed")
 	}
 }
+
+func TestTheMenuAsksBeforeItRemovesTheLeader(t *testing.T) {
+	t.Parallel()
+	for _, keys := range []string{"m r", "m r enter", "m r r", "m down down down enter enter"} {
+		s := ledByN1(t, "")
+		s.Press("alt+1")
+		before := s.M.at
+		if s.Press(strings.Fields(keys)...); s.M.at != before {
+			t.Errorf("%s has run %q", keys, s.M.status.Line)
+		}
+	}
+	s := ledByN1(t, "")
+	s.Press("alt+1", "m", "r")
+	s.Shows("remove which node?", "remove the leader n1", "remove n2", "remove n3")
+}
+
+func TestTheMenuRemovesEachMemberWithoutSelectingIt(t *testing.T) {
+	t.Parallel()
+	for keys, want := range map[string]string{
+		"alt+1 m r 1": "remove 1", "alt+1 m r 3": "remove 3", "alt+2 m R 1": "remove 1", "alt+2 m R 3": "remove 3", "alt+2 m r": "remove 2",
+	} {
+		s := ledByN1(t, "")
+		if s.Press(strings.Fields(keys)...); s.M.status.Line != want {
+			t.Errorf("%s runs %q, want %q", keys, s.M.status.Line, want)
+		}
+	}
+	s := ledByN1(t, "")
+	s.Do("remove 3", "settle")
+	s.Press("m", "R")
+	if rows := s.M.Frame().Dialog.Menu; slices.ContainsFunc(rows, func(it frame.MenuItem) bool { return it.Key == "3" }) {
+		t.Errorf("the list has the removed n3: %+v", rows)
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/internal/pane/offer"
 	"raftviz/ui/screen/keyaction"
@@ -15,9 +16,9 @@ import (
 type nodeObstacle func(*view.View, view.NodeID) offer.Obstacle
 
 // memberItems returns the menu of membership changes. A row names the selected node if it applies to it, and else the first
-// node to which it applies, a running one if there is one.
+// node to which it applies, a running one if there is one. The leader is usually selected, so its removal needs a second choice.
 func memberItems(m *Model) []Item {
-	return listChanges(m, func(obstacle nodeObstacle) view.NodeID {
+	items := listChanges(m, func(obstacle nodeObstacle) view.NodeID {
 		v := m.view()
 		applies := func(n *view.Node) bool { return obstacle(v, n.ID).Remedy != offer.OtherNode }
 		running := v.Where(func(n *view.Node) bool { return n.Up && applies(n) })
@@ -26,6 +27,38 @@ func memberItems(m *Model) []Item {
 		}
 		return m.selected
 	})
+	at := slices.IndexFunc(items, func(it Item) bool { return it.Key == removeKey })
+	if v := m.view(); items[at].Line == "remove "+v.Word(v.Leader()) {
+		items[at].Act = askWhomToRemove
+	}
+	other := Item{Key: "R", Does: m.T("remove another node"), Line: "remove ", Complete: true, Act: askWhomToRemove}
+	return slices.Insert(items, at+1, other)
+}
+
+// removeKey removes the node that its row names.
+const removeKey = "r"
+
+// askWhomToRemove opens the list of the members. The key of each one is its ID.
+func askWhomToRemove(m *Model) {
+	m.AskBeforeLoss(m.T("remove which node?"), func(m *Model) []Item {
+		v := m.view()
+		members := v.Where(func(n *view.Node) bool { return offer.Remove(v, n.ID).Remedy != offer.OtherNode })
+		return say.Each(members, func(id view.NodeID) Item {
+			it := removalOf(m, id)
+			it.Key = fmt.Sprint(uint64(id))
+			return it
+		})
+	})
+}
+
+// removalOf returns the item that removes a node.
+func removalOf(m *Model, id view.NodeID) Item {
+	v := m.view()
+	it := Item{Key: removeKey, Does: m.F("remove %v", id), Line: "remove " + v.Word(id), onNode: true}
+	if id == v.Leader() {
+		it.Does = m.F("remove the leader %v", id)
+	}
+	return m.warnIfFits(func(c *view.Config) bool { return c.Has(id) }, offer.Remove(v, id), it)
 }
 
 // changesOf returns the menu for one node.
@@ -43,12 +76,11 @@ func listChanges(m *Model, choose func(nodeObstacle) view.NodeID) []Item {
 	full := Unless(len(unused) > 0, m.T("all nine nodes have been used"))
 	learner, member, voter := choose(offer.Promote), choose(offer.Remove), choose(offer.Transfer)
 	isLearner := func(c *view.Config) bool { return slices.Contains(c.Learners, learner) }
-	isMember := func(c *view.Config) bool { return c.Has(member) }
 	items := []Item{
 		m.warnOrDisable(change, Item{Key: "a", Does: m.F("add %v as a voter", free), Line: fmt.Sprintf("add %d", free), disabled: full}),
 		m.warnOrDisable(change, Item{Key: "l", Does: m.F("add %v as a learner", free), Line: fmt.Sprintf("add %d learner", free), disabled: full}),
 		m.warnIfFits(isLearner, offer.Promote(v, learner), Item{Key: "p", Does: m.F("promote %v to a voter", learner), Line: "promote " + v.Word(learner), onNode: true}),
-		m.warnIfFits(isMember, offer.Remove(v, member), Item{Key: "r", Does: m.F("remove %v", member), Line: "remove " + v.Word(member), onNode: true}),
+		removalOf(m, member),
 		m.unlessObstacle(offer.Transfer(v, voter), Item{Key: "t", Does: m.F("transfer leadership to %v", voter), Line: "transfer " + v.Word(voter), onNode: true}),
 		m.warnOrDisable(change, Item{Key: "c", Does: m.T("change several members at once"), Line: "change ", Complete: true}),
 		m.unlessObstacle(offer.LeaveJoint(v), Item{Key: "J", Does: m.T("leave the joint configuration"), Line: "leave-joint"}),

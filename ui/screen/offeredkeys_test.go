@@ -154,7 +154,9 @@ func TestARequestWithoutALeaderOffersToRunFirst(t *testing.T) {
 		s = openToTick(t, cluster)
 		s.Press("m", "right", "r")
 		s.isAtTick(0, 0)
-		s.Press("enter")
+		if s.Press("enter"); s.M.view().Leader() == 2 { // the menu then asks
+			s.Press("2")
+		}
 		s.Status("remove 2", "")
 	}
 }

@@ -274,7 +274,7 @@ func TestARecordingSaysThatItHasNoTicks(t *testing.T) {
 func TestSettledWorkIsNoNewsOfTheNextTick(t *testing.T) {
 	s := openToTick(t)
 	s.Resize(120, 35)
-	s.Press("U", "enter", "S", ".", "m", "r", "S")
+	s.Press("U", "enter", "S", ".", "m", "r", "3", "S")
 	settled := s.M.at
 	s.Press(".")
 	s.Shows("tick 17 · election timers", "timer 0→1")
