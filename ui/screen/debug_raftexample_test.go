@@ -79,7 +79,9 @@ func fillsForASnapshot(s *screen) {
 func fillsForAFollower(s *screen) {
 	s.goToIdle()
 	s.Press("f", "S")
-	s.Shows("has taken a Ready with a Snapshot")
+	s.showsNeedForSnapshot()
+	s.Press(")")
+	s.Shows("has received a snapshot", "cause: MsgSnap")
 }
 
 func TestTheHelpOfTheCodeAndOfViewNineNamesTheRealProgram(t *testing.T) {

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
 	"raftviz/cluster/explain/moment"
 	"raftviz/cluster/explain/why"
 	"raftviz/cluster/session"
@@ -52,7 +54,7 @@ func planSnapshot(m *Model) *snapshotPlan {
 	p.lines = append(append(p.lines, compacting...),
 		"settle",
 		"restart "+word,
-		fmt.Sprintf("until any(1..%d, ready(#).snapshot != nil) within %d", view.MaxNodes, within))
+		fmt.Sprintf(`until any(messages, #.type == "MsgSnap") within %d`, within))
 	return p
 }
 
@@ -132,7 +134,7 @@ func sendSnapshot(m *Model) {
 		m.ShowError(m.T("no follower can be missing"))
 		return
 	}
-	runPlan(m, p.lines, p.showReady)
+	runPlan(m, p.lines, p.showNeed)
 }
 
 // runPlan runs the lines that are left, up to an error or a breakpoint. After the last one, it calls show.
@@ -144,7 +146,7 @@ func runPlan(m *Model, lines []string, show Action, options ...session.Option) {
 			m.status.Note = m.joined(m.status.Note, Unless(len(left) == 0, m.F("the rest of the scenario is cancelled; %s takes it all back", m.KeyOf(keyaction.Undo))))
 		case len(left) > 0:
 			runPlan(m, left, show, session.Continued)
-		case out.Made() == 0: // a stalled node is still busy with another snapshot
+		case out.Made() == 0: // another snapshot is still in flight
 			m.tell(m.at)
 		default:
 			show(m)
@@ -152,18 +154,23 @@ func runPlan(m *Model, lines []string, show Action, options ...session.Option) {
 	}, append(options, session.ByKey, session.UntilFlood)...)
 }
 
-// showReady selects the node that has taken the Ready with the Snapshot, and says what has led to it.
-func (p *snapshotPlan) showReady(m *Model) {
-	m.ShowTicks(false)
-	m.selectNode(m.trace.step(m.at).Node)
-	m.ClearStatus()
-	past := m.F("%v was down while raftviz put missed=1, and %v compacted.", p.follower, p.leader)
-	if m.runsExample() { // its plan has no such put
-		past = m.F("%v was down while %v compacted its log up to index %d.", p.follower, p.leader, p.index)
+// showNeed selects the node that has sent the snapshot, and says why. The follower's log still lacks the entry.
+func (p *snapshotPlan) showNeed(m *Model) {
+	isForFollower := func(msg view.InFlight) bool { return msg.Type == raftpb.MsgSnap && msg.To == p.follower }
+	if !slices.ContainsFunc(m.view().Messages, isForFollower) { // another node needs a snapshot too, and gets it first
+		m.tell(m.at)
+		return
 	}
-	m.explain(subject.Sentences(past,
-		m.F("%v has taken a Ready with a Snapshot.", m.selected),
-		m.F("Press %s for its stages, or %s to undo all this.", m.KeyOf(keyaction.Step), m.KeyOf(keyaction.Undo))))
+	m.ShowTicks(false)
+	m.PinNode(0)
+	m.ClearStatus()
+	lack := m.F("%v was down and lacks entry %d (missed=1).", p.follower, p.index)
+	if m.runsExample() { // its plan has no such put
+		lack = m.F("%v was down and lacks entry %d.", p.follower, p.index)
+	}
+	m.explain(subject.Sentences(lack,
+		m.F("%v has compacted it, so it sends a snapshot.", m.selected),
+		m.F("Press %s for the next Ready, or %s to undo all this.", m.KeyOf(keyaction.NextReady), m.KeyOf(keyaction.Undo))))
 }
 
 // offersSnapshot reports whether a caption may propose the item.

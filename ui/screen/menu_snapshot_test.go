@@ -2,10 +2,16 @@ package screen
 
 import (
 	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
 	"raftviz/cluster/labtest"
+	"raftviz/cluster/view"
 )
 
 // openByHand returns the program after the user has chosen "Step by hand".
@@ -15,16 +21,56 @@ func openByHand(t *testing.T, w, h int) *openProgram {
 	return p
 }
 
-// showsSnapshot fails unless the box has a Ready with a Snapshot that its node has just taken.
+// showsNeedForSnapshot fails unless the caption gives the reason for a snapshot, and the shown step has that reason.
+func (s *screen) showsNeedForSnapshot() {
+	s.T.Helper()
+	told := needForSnapshot.FindStringSubmatch(s.M.status.Note)
+	rd := s.M.Frame().ShownReady()
+	if told == nil || rd == nil {
+		s.T.Fatalf("the reason or the Ready is missing:\n%s", s.M.View())
+	}
+	i := slices.IndexFunc(rd.Messages, isMsgSnap)
+	if i < 0 {
+		s.T.Fatalf("the Ready has no MsgSnap:\n%s", s.M.View())
+	}
+	follower, leader := s.M.view().Node(rd.Messages[i].To), s.M.view().Node(rd.Messages[i].From)
+	index, _ := strconv.ParseUint(told[2], 10, 64)
+	namesBoth := told[1] == s.M.Node(follower.ID) && told[3] == s.M.Node(leader.ID)
+	if !namesBoth || follower.Log.Last() >= index || leader.Log.First() <= index {
+		s.T.Fatalf("the caption does not fit the logs:\n%s", s.M.View())
+	}
+}
+
+func isMsgSnap(msg *view.Message) bool { return msg.Type == raftpb.MsgSnap }
+
+func listSnapshotReceivers(v *view.View) (to []view.NodeID) {
+	for _, msg := range v.Messages {
+		if msg.Type == raftpb.MsgSnap {
+			to = append(to, msg.To)
+		}
+	}
+	return to
+}
+
+var needForSnapshot = regexp.MustCompile(`^(\w+) was down and lacks entry (\d+).*\. (\w+) has compacted it, so it sends a snapshot`)
+
+// showsSnapshot fails unless the screen has the reason for a snapshot, and one of the next Readies has that Snapshot.
 func (s *screen) showsSnapshot() {
 	s.T.Helper()
+	s.showsNeedForSnapshot()
+	const maxReadies = 8
+	for range maxReadies {
+		if s.Press(")"); s.M.Frame().ShownReady().Snapshot != nil {
+			break
+		}
+	}
 	f, taken := s.M.Frame(), s.M.Step(s.M.at).NewReady()
 	if taken == nil || taken.Snapshot == nil || f.ShownReady() != taken || f.Tick != nil {
 		s.T.Fatalf("the box has no new Ready with a Snapshot:\n%s", s.M.View())
 	}
 }
 
-func TestTheMenuStopsAtTheReadyWithASnapshot(t *testing.T) {
+func TestTheMenuShowsTheNeedForASnapshotAndThenItsReady(t *testing.T) {
 	t.Parallel()
 	settings := []string{"", "delay=3", "raft=3.7 async=true", "nodes=5 prevote=true checkquorum=true", "catchup=0 snapshot=1", "names=a,b,c raft=3.7"}
 	states := []string{"settle", "put x 1", "crash follower", "run 1 settled", "link all delay=1..3", "transfer follower; run 15", "add 6 learner; run 30", "put x 1; run 9; back 9"}
@@ -38,10 +84,12 @@ func TestTheMenuStopsAtTheReadyWithASnapshot(t *testing.T) {
 				s.Do(labtest.Lines(state)...)
 				before := s.M.at
 				s.Press("0", "f", "S")
-				s.showsSnapshot()
+				s.showsNeedForSnapshot()
 				if s.Press("u"); s.M.at != before {
 					t.Errorf("undo goes to step %d, want %d", s.M.at, before)
 				}
+				s.Press("f", "S")
+				s.showsSnapshot()
 			})
 		}
 	}
@@ -52,8 +100,26 @@ func TestANewClusterGetsALeaderBeforeTheSnapshot(t *testing.T) {
 	p.Press("f")
 	p.Shows("S  make a follower need a snapshot")
 	p.Press("S", "enter")
+	p.Shows("n1 was down and lacks entry 5 (missed=1)")
 	p.showsSnapshot()
-	p.Shows("n1 was down while raftviz put missed=1, and n3 compacted")
+}
+
+func TestTheKeyOfTheCaptionLeadsFromTheNeedToTheSnapshot(t *testing.T) {
+	s := elected(t, 80, 24)
+	s.Press("f", "S", ")")
+	if rd := s.M.Frame().ShownReady(); rd == nil || rd.Snapshot == nil {
+		t.Errorf("the next Ready has no Snapshot:\n%s", s.M.View())
+	}
+}
+
+func TestTheCaptionGivesNoReasonForTheSnapshotOfAnotherNode(t *testing.T) {
+	s := ledByN1(t, "nodes=5")
+	s.Do("isolate 2", "put x 1", "settle", "compact 1 5", "heal", "crash 3")
+	s.Press("f", "S")
+	if to := listSnapshotReceivers(s.M.view()); !slices.Equal(to, []view.NodeID{2}) {
+		t.Fatalf("snapshots are in flight to %v, want only n2:\n%s", to, s.M.View())
+	}
+	s.Lacks("has compacted it")
 }
 
 func TestTheSnapshotLeavesTheLeaderItsMajority(t *testing.T) {
@@ -130,8 +196,8 @@ func TestTheSnapshotOfTheMenuIsSentInARerunToo(t *testing.T) {
 		if s.Do("rerun " + setting); s.M.state.Branch.Name == "main" {
 			t.Fatalf("%s: there is no rerun:\n%s", setting, s.M.View())
 		}
-		if taken := s.M.Step(s.M.trace.newest()).NewReady(); taken == nil || taken.Snapshot == nil {
-			t.Errorf("%s: the rerun does not end at a Ready with a Snapshot:\n%s", setting, s.M.View())
+		if len(listSnapshotReceivers(&s.M.Step(s.M.trace.newest()).View)) == 0 {
+			t.Errorf("%s: the rerun does not end with a snapshot in flight:\n%s", setting, s.M.View())
 		}
 	}
 }
