@@ -25,6 +25,7 @@ const (
 	withFields
 	withExact
 	withOutline
+	withBoxes
 )
 
 // detailOf reads the value of the option "show".
@@ -32,10 +33,10 @@ func detailOf(value string) (Detail, error) {
 	d, ok := map[string]Detail{
 		"nodes": upToNodes, "messages": upToMessages, "logs": upToLogs, "ticks": withTicks, "progress": withProgress, "table": withTable,
 		"loop": withLoop, "struct": withStruct, "parts": withParts, "numbers": withNumbers, "fields": withFields, "exact": withExact,
-		"outline": withOutline,
+		"outline": withOutline, "boxes": withBoxes,
 	}[value]
 	if !ok {
-		return 0, say.Errorf("show is %q; allowed are nodes, messages, logs, ticks, numbers, progress, table, loop, fields, exact, struct, parts and outline", excerpt(value))
+		return 0, say.Errorf("show is %q; allowed are nodes, messages, logs, ticks, numbers, progress, table, loop, fields, exact, struct, parts, boxes and outline", excerpt(value))
 	}
 	return d, nil
 }
@@ -71,7 +72,10 @@ func (d Detail) HasExact() bool { return d == withExact }
 func (d Detail) HasStruct() bool { return d == withStruct }
 
 // HasParts reports whether the view "inside" has only the three parts of raftexample and their channels.
-func (d Detail) HasParts() bool { return d == withParts }
+func (d Detail) HasParts() bool { return d == withParts || d == withBoxes }
+
+// HasOnlyMarkedNames reports whether the three parts have no names between them but those that the text marks.
+func (d Detail) HasOnlyMarkedNames() bool { return d == withBoxes }
 
 // HasOutline reports whether the view "inside" has only the outlines of the functions that run.
 func (d Detail) HasOutline() bool { return d == withOutline }
@@ -93,14 +97,14 @@ func (s *Step) checkDetail() error {
 // onlyViews has the view of each detail that works only in one.
 var onlyViews = map[Detail]string{
 	withNumbers: "ring", withProgress: "ring", withTable: "ready", withLoop: "ready", withStruct: "ready", withFields: "ready", withExact: "ready",
-	withParts: "inside", withOutline: "inside",
+	withParts: "inside", withBoxes: "inside", withOutline: "inside",
 }
 
 func (l Look) checkDetail() error {
 	only, hasOne := onlyViews[l.Detail]
 	switch {
 	case hasOne && l.View != only:
-		return say.Errorf("show=numbers or progress need view=ring, show=parts or outline need view=inside, and show=table, loop, fields, exact or struct need view=ready")
+		return say.Errorf("show=numbers or progress need view=ring, show=parts, boxes or outline need view=inside, and show=table, loop, fields, exact or struct need view=ready")
 	case hasOne, l.Detail == 0, l.View == "cluster", l.View == "ring", l.View == "logs" && l.Detail == upToLogs:
 		return nil
 	}

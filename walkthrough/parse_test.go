@@ -21,7 +21,7 @@ func TestParseErrorsSayWhatIsAllowed(t *testing.T) {
 		{"language", strings.Replace(frontMatter, "\"en\"", "\"xx\"", 1) + "## A\n", `a.md:3: lang is "xx"; allowed are en and zh`},
 		{"minutes", strings.Replace(frontMatter, "5", "500", 1) + "## A\n", "a.md:4: minutes is 500; allowed are 1-240"},
 		{"cluster", strings.Replace(frontMatter, "nodes=3", "nodes=33", 1) + "## A\n", "a.md:5: cluster: "},
-		{"unknown part", frontMatter + "## A\n```raft view=cluster show=all\n```\n", `a.md:9: show is "all"; allowed are nodes, messages, logs, ticks, numbers, progress, table, loop, fields, exact, struct, parts and outline`},
+		{"unknown part", frontMatter + "## A\n```raft view=cluster show=all\n```\n", `a.md:9: show is "all"; allowed are nodes, messages, logs, ticks, numbers, progress, table, loop, fields, exact, struct, parts, boxes and outline`},
 		{"the loop in another view", frontMatter + "## A\n```raft view=ring show=loop\n```\n", "a.md:8: show=numbers or progress need view=ring"},
 		{"numbers in the row", frontMatter + "## A\n```raft view=cluster show=numbers\n```\n", "a.md:8: show=numbers or progress need view=ring"},
 		{"parts of another view", frontMatter + "## A\n```raft view=logs show=nodes\n```\n", "a.md:8: show= needs view=cluster"},

@@ -44,8 +44,10 @@ func drawParts(f *frame.Frame, c grid.Canvas) bool {
 	d := parts{p, body.Sub(grid.Rect{X: (c.W() - partsWidth) / 2, Y: min(c.H()-partsRows, 1), W: partsWidth, H: partsRows - 1}), p.findCargo()}
 	d.drawClient()
 	d.drawLeftBoxes()
-	d.drawChannel(apiBox.Y+1, "confChangeC", true)
-	drawLabel(d.between(apiBox.Y+2), paint.Dim, f.T("membership changes"), "")
+	if d.showsName("confChangeC") {
+		d.drawChannel(apiBox.Y+1, "confChangeC", true)
+		drawLabel(d.between(apiBox.Y+2), paint.Dim, f.T("membership changes"), "")
+	}
 	d.drawChannel(storeBox.Y+1, "proposeC", true)
 	d.drawChannel(storeBox.Y+3, "commitC", false)
 	d.drawRaftNodeParts()
@@ -72,6 +74,11 @@ func (p *pane) findCargo() map[string]string {
 		}
 	}
 	return cargo
+}
+
+// showsName reports whether the picture has a name of raftexample's source.
+func (d parts) showsName(name string) bool {
+	return !d.f.LessonDetail.HasOnlyMarkedNames() || slices.Contains(d.f.MarkedNames(frame.Identifier), name)
 }
 
 // between returns a row of the room for the channels.
@@ -113,7 +120,10 @@ func (d parts) drawLeftBoxes() {
 	api := d.drawNamedBox(d.c.Sub(apiBox), restAPI.name, restAPI.title)
 	api.Text(0, 0, paint.Text, "POST, DELETE")
 	api.Text(0, 1, paint.Text, "PUT, GET")
-	d.c.Text(apiBox.X+3, apiBox.Bottom(), paint.Dim, "▼ Propose, Lookup")
+	x := d.c.Text(apiBox.X+3, apiBox.Bottom(), paint.Dim, "▼")
+	if !d.f.LessonDetail.HasOnlyMarkedNames() {
+		d.c.Text(x+1, apiBox.Bottom(), paint.Dim, "Propose, Lookup")
+	}
 
 	store, state := d.drawNamedBox(d.c.Sub(storeBox), kvstore.name, kvstore.title), d.stateAfter("kvStore")
 	drawPairs(store, state)
@@ -138,7 +148,9 @@ func (d parts) drawChannel(y int, name string, rightwards bool) {
 		row.Text(0, 0, style, "◀")
 		track = d.between(y + 1)
 	}
-	drawLabel(row, paint.Text, " "+name+" ", "")
+	if d.showsName(name) {
+		drawLabel(row, paint.Text, " "+name+" ", "")
+	}
 	d.f.Locate(row, grid.Rect{W: row.W(), H: 1}, d.item(name))
 	drawLabel(track, paint.AccentStrong, d.cargo[name], "")
 	d.drawCargo(track, name, rightwards)
@@ -152,7 +164,7 @@ func (d parts) drawRaftNodeParts() {
 	d.drawRaft(d.drawNamedBox(inside.Sub(grid.Rect{W: inside.W() - 1, H: readyRow}), "node", "raft"), state)
 	d.drawReady(inside.Sub(grid.Rect{Y: readyRow, W: inside.W(), H: 2}), state.Node)
 	x := inside.Text(0, loopRow+1, paint.Text, d.f.T("the loop"))
-	if stage := state.Stage; state.Up && stage != view.NoStage {
+	if stage := state.Stage; state.Up && stage != view.NoStage && !d.f.LessonDetail.HasOnlyMarkedNames() {
 		inside.Text(x+1, loopRow+1, paint.AccentStrong, "▶ "+stage.String())
 	}
 
@@ -161,7 +173,11 @@ func (d parts) drawRaftNodeParts() {
 	outside.Within(outside.Text(0, raftNodeBox.Y+2, paint.Dim, "◀─▶ "), raftNodeBox.Y+2, outside.W()-len("<-> "), paint.Text, d.f.NodeList(peers, " "))
 	y := raftNodeBox.Y + loopRow + 2
 	x = outside.Text(0, y, paint.Dim, "──▶ ")
-	d.f.Locate(outside, grid.Rect{X: x, Y: y, W: outside.Text(x, y, paint.Text, "WAL") - x, H: 1}, d.item("wal"))
+	disk := d.f.T("disk")
+	if d.showsName("wal") {
+		disk = "WAL"
+	}
+	d.f.Locate(outside, grid.Rect{X: x, Y: y, W: outside.Text(x, y, paint.Text, disk) - x, H: 1}, d.item("wal"))
 	outside.Text(1, y+1, paint.Dim, d.stateAfter("wal.Save").Value("wal"))
 }
 
