@@ -93,3 +93,25 @@ func TestAnOlderReaderHasNotSeenTheTasksOfTheLessonLoop(t *testing.T) {
 		}
 	}
 }
+
+func TestTheAnswersOf0170StillBelongToTheirQuestions(t *testing.T) {
+	content, err := os.ReadFile("../../cmd/raftviz/testdata/released/fc5f9183/course.toml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, language := range []string{"en", "zh"} {
+		for name, steps := range map[string][]int{"shape": {2, 4, 5}, "ready": {3, 4, 6}} {
+			l := walkthrough.OwnLesson(language, name)
+			before, after := reopened(t, l, content)
+			checkKept(t, name, before[name], after[name])
+			progress, _ := walkthrough.OpenProgress("")
+			progress.Lessons[name] = after[name]
+			chosen := progress.Of(l).Chosen
+			for _, step := range steps {
+				if q := l.Steps[step].Question; q == nil || q.FindChoice(chosen[fmt.Sprint(step)]) < 0 {
+					t.Errorf("%s: step %d has no option for the stored answers %q", l.File, step+1, chosen)
+				}
+			}
+		}
+	}
+}

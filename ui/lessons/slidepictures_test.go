@@ -37,6 +37,7 @@ func TestASlideHasThePictureOfItsText(t *testing.T) {
 		{"the rows of a story", "ready", 6, after, []string{"n1 #6", "n2 #5", "n1 #7"}, []string{"no-op", "n3 #"}},
 		{"no number of a step", "ready", 7, after, []string{"files of n2"}, []string{"step 1"}},
 		{"the proposal", "shape", 3, after, []string{"PUT /greeting=hello waits", "╮   /greeting=hello", "Ready waits", "[2/5]"}, []string{"httpstopc"}},
+		{"only the marked names", "shape", 4, after, []string{"▶ WAL", "Entries 2/5"}, []string{"advance", "Propose", "commitC", "confChangeC"}},
 		{"the committed entry", "shape", 7, after, []string{"has its answer", "│ /greeting=hello │", "╯   /greeting=hello"}, []string{"waits"}},
 		{"the store beside an entry", "shape", 6, after, []string{"kv"}, nil},
 		{"a put that a log has", "replication", 8, after, []string{"waits for p=1"}, []string{"client ✗"}},
