@@ -194,7 +194,7 @@ func (s *Screen) rowsBelowPicture() int {
 	)
 	rows := max(usualRows+(s.H-usualHeight)/rowsPerRow, s.H-fullPicture)
 	if !s.hasRing() { // the row has the whole loop before it has the table
-		return min(rows, s.H-barRows-usualCaption-wholeLoop-s.pictureBesideTable())
+		return min(rows, s.H-barRows-s.pictureTitle()-usualCaption-wholeLoop-s.pictureBesideTable())
 	}
 	return rows
 }

@@ -7,12 +7,13 @@ import (
 
 	"github.com/charmbracelet/x/exp/golden"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/ringlayout"
 )
 
-// drawLayout draws the upper and the left edge of each part, with its name and its size.
+// drawLayout draws the frames, and the name and the size of each part.
 func drawLayout(s Screen) string {
 	l := Compute(s)
 	rects := parts(l)
@@ -28,15 +29,12 @@ func drawLayout(s Screen) string {
 		rename("nodes", "ring")
 		delete(rects, "messages")
 	}
+	const plain, line = 0, 1
 	g := grid.New(s.W, s.H)
 	for name, r := range rects {
-		c := g.Canvas().Sub(r)
-		var plain grid.Style
-		for y := range r.H {
-			c.Text(0, y, plain, "│")
-		}
-		c.Text(0, 0, plain, fmt.Sprintf("┌ %s %d×%d %s", name, r.W, r.H, strings.Repeat("─", r.W)))
+		g.Canvas().Sub(r).Text(1, 0, plain, fmt.Sprintf("%s %d×%d", name, r.W, r.H))
 	}
+	g.Canvas().Frames(line, say.Each(l.Panels(), func(p Panel) grid.Rect { return p.Rect })...)
 	var drawing strings.Builder
 	for row := range strings.Lines(g.Render(grid.Plain())) {
 		fmt.Fprintln(&drawing, strings.TrimRight(row, " \n"))
@@ -110,7 +108,7 @@ func requireParts(t *testing.T, s Screen, names ...string) {
 	if s.HasTick { // the keys of FieldsPane then go to the timers
 		l.Panes[FieldsPane], l.Aside = l.Aside, l.Panes[FieldsPane]
 	}
-	if ready := l.Panes[FieldsPane]; ready.W < 80 || ready.H < 6 || l.Ring.Nodes != s.Ring.Nodes {
+	if ready := l.Panes[FieldsPane]; ready.W < 78 || ready.H < 6 || l.Ring.Nodes != s.Ring.Nodes {
 		t.Fatalf("%d nodes have a small Ready, or no ring:\n%s", s.Nodes, drawLayout(s))
 	}
 	for _, name := range names {

@@ -47,7 +47,8 @@ func TestAutoFollowsTheBackground(t *testing.T) {
 }
 
 func TestThemesHaveTheSameStyles(t *testing.T) {
-	want := int(TermFilled(termColors-1)) + 1
+	_, last := TermTile(0)
+	want := int(last) + 1
 	for name, look := range looks() {
 		if len(look.Specs) != want || want > int(grid.Highlight) {
 			t.Errorf("%s has %d styles, want %d; at most %d are possible", name, len(look.Specs), want, grid.Highlight)

@@ -10,7 +10,10 @@ import (
 )
 
 // clientRow returns the row of the client at 80×24.
-func clientRow(f *frame.Frame) string { return strings.Split(smallest(f), "\n")[9] }
+func clientRow(f *frame.Frame) string {
+	row := strings.Split(smallest(f), "\n")[9]
+	return strings.TrimSuffix(strings.TrimPrefix(row, "│"), "│")
+}
 
 // way returns the columns of the request or the answer in the pictures of a motion.
 func way(t *testing.T, f *frame.Frame, motions ...float64) (columns []int) {

@@ -50,11 +50,11 @@ func TestTheClusterViewHasEachFactOnce(t *testing.T) {
 func TestWithoutBoxesTheHeaderHasTheLeaderAndTheTerm(t *testing.T) {
 	f := answering(t)
 	f.Page = frame.EventsPage
-	column(t, usual(f), "^.*leader ★ n3 +term 2")
+	column(t, usual(f), "├─ leader ★ n3 +term 2")
 }
 
 func TestTheHeaderExplainsTwoLeaders(t *testing.T) {
-	column(t, usual(ledByN3(t, "isolate 3", "until leader != 3 && leader != 0")), "^.*leaders n., n3 in terms 3, 2: allowed")
+	column(t, usual(ledByN3(t, "isolate 3", "until leader != 3 && leader != 0")), "├─ leaders n., n3 in terms 3, 2: allowed")
 }
 
 func TestALargeScreenAddsTheTableAndTheDisks(t *testing.T) {
@@ -88,7 +88,7 @@ func TestASelectedMessageExplainsItselfInTheCaption(t *testing.T) {
 	f.Status = frame.Status{Note: "the caption", Explains: true}
 	lacks(t, usual(f), "#15", "▸")
 	f.Focus = frame.MessagesPane
-	column(t, usual(f), "▏ #15 MsgAppResp +term 2 +index 5: n1 reports that its log agrees")
+	column(t, usual(f), "│ #15 MsgAppResp +term 2 +index 5: n1 reports that its log agrees")
 	f.Status = frame.Status{Note: "a result"}
 	column(t, usual(f), "a result")
 }

@@ -141,7 +141,7 @@ func TestTheHeaderHasTheWarningThenTheSettingsThenTheSeed(t *testing.T) {
 	} {
 		f := ringAfter(t, "cluster "+c.settings, "settle", "campaign 1", "settle", c.fault)
 		f.About = "seed 1"
-		if got := firstRow(f, c.columns); !strings.Contains(got, c.want) {
+		if got := headerRow(f, c.columns); !strings.Contains(got, c.want) {
 			t.Errorf("the header lacks %q:\n%s", c.want, got)
 		}
 	}

@@ -50,7 +50,7 @@ func TestHeaderSaysThatNothingCanBeCommitted(t *testing.T) {
 		}
 		got.WriteString("# " + tt.name + "\n")
 		for _, columns := range []int{80, 120, 200} {
-			got.WriteString(firstRow(f, columns) + "\n")
+			got.WriteString(headerRow(f, columns) + "\n")
 		}
 	}
 	golden.RequireEqual(t, got.String())
@@ -66,17 +66,17 @@ func TestTheHeaderOfAHealthyClusterDoesNotFlicker(t *testing.T) {
 	}
 }
 
-// firstRow returns the header of a screen with that many columns.
-func firstRow(f *frame.Frame, columns int) string {
-	row, _, _ := strings.Cut(Draw(f, columns, 24).Render(grid.Plain()), "\n")
-	return strings.TrimRight(row, " ")
+// headerRow returns the header of a screen with that many columns.
+func headerRow(f *frame.Frame, columns int) string {
+	rows := strings.Split(Draw(f, columns, 24).Render(grid.Plain()), "\n")
+	return strings.TrimRight(rows[Layout(f, columns, 24).Header.Y], " ")
 }
 
 func TestTheHeaderNamesAllLeadersBesideViolations(t *testing.T) {
 	f := frametest.Of(t, frame.ClusterPage, frametest.Divided()...)
 	f.Title, f.About = "lesson", "seed 1"
 	f.View().Violations = []*view.Violation{{Property: view.StateMachineSafety}, {Property: view.ElectionSafety}}
-	if row := firstRow(f, 80); !strings.Contains(row, "leaders n1 n2  ") {
+	if row := headerRow(f, 80); !strings.Contains(row, "leaders n1 n2  ") {
 		t.Errorf("the header is %s", row)
 	}
 }

@@ -247,5 +247,5 @@ func TestHiddenKeysAndOperationsHaveAMark(t *testing.T) {
 }
 
 func TestNodesWithEmptyLoopsAreNotMissing(t *testing.T) {
-	column(t, firstRow(frametest.Of(t, frame.ClusterPage, "cluster", "settle", "loop all"), 80), "✗ no Ready loop sends messages")
+	column(t, headerRow(frametest.Of(t, frame.ClusterPage, "cluster", "settle", "loop all"), 80), "✗ no Ready loop sends messages")
 }

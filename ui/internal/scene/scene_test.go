@@ -134,7 +134,7 @@ func TestHeaderHasOneState(t *testing.T) {
 	f := sampleFrame(3)
 	f.Status = frame.Status{Line: "run 100000", Note: "running… step 4,711, esc stops it", Busy: true}
 	for _, columns := range []int{80, 120, 200} {
-		if got := firstRow(f, columns); !strings.Contains(got, "▶ running") || strings.Contains(got, "paused") {
+		if got := headerRow(f, columns); !strings.Contains(got, "▶ running") || strings.Contains(got, "paused") {
 			t.Errorf("the header is %q while a command runs", got)
 		}
 	}

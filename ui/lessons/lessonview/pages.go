@@ -38,7 +38,7 @@ func DrawProgress(l *frame.Lesson, border grid.Canvas) {
 	if 2*l.Steps+ends > border.W() {
 		gap = ""
 	}
-	if l.Step == nil || l.Steps+ends > border.W() {
+	if l.Step == nil || l.Number < 1 || l.Steps+ends > border.W() {
 		return
 	}
 	dots := []paint.Piece{

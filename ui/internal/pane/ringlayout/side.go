@@ -14,12 +14,13 @@ type Side struct {
 	Stride int
 	// Numbers has a row of titles, and a row for each node. It is empty if the numbers stand beside the logs.
 	Numbers grid.Rect
-	// Lines is for the numbers that have no column. Commit is for the commit index of the cluster.
-	Lines, Commit grid.Rect
+	// Commit is a row for the commit index of the cluster.
+	Commit grid.Rect
 	// List has a title, and the messages in flight.
 	List grid.Rect
-	// Quorum is a row below the ring, above the list, or else directly below the list.
-	Quorum grid.Rect
+	// Quorum is a row below the ring, or above the list. With HasQuorumInList, a quorum takes the last row of the list instead.
+	Quorum                              grid.Rect
+	HasQuorumBelowRing, HasQuorumInList bool
 
 	logsPanel, numbersPanel, networkPanel grid.Rect
 }
@@ -67,24 +68,21 @@ func (s Spec) divideSide(side, cluster grid.Rect) (p Side) {
 	}
 	if hasNumbers {
 		p.Numbers = p.take(belowLogs)
-	} else {
-		p.Lines = p.take(belowLogs)
+		belowLogs = 0
 	}
 	p.Commit = p.takeIf(!s.HasProgress && (side.W < forSharedRow || !p.Title.Empty()), forOwnRow)
-	if s.hasQuorumBelowRing(cluster) {
+	if p.HasQuorumBelowRing = s.hasQuorumBelowRing(cluster); p.HasQuorumBelowRing {
 		p.Quorum = grid.Rect{Y: cluster.Bottom() - 1, W: cluster.W, H: 1}
-		p.takeIf(p.Commit.Empty(), forOwnRow)
+		p.takeIf(p.Commit.Empty(), belowLogs+forOwnRow)
 	} else {
-		p.Quorum = p.takeIf(true, forOwnRow)
+		p.Quorum = p.takeIf(true, belowLogs+forOwnRow)
 	}
 	p.logsPanel, p.networkPanel = splitAt(side, p.List.Y)
 	if hasNumbers {
 		p.logsPanel, p.numbersPanel = splitAt(p.logsPanel, p.Numbers.Y)
 	}
-	if spare := p.List.H - 1; p.Quorum.Empty() && (spare > forQuorum || spare == forQuorum && !hasNumbers) {
-		p.List.H--
-		p.Quorum = grid.Rect{X: side.X, Y: p.List.Bottom(), W: p.List.W, H: 1}
-	}
+	spare := p.List.H - 2
+	p.HasQuorumInList = p.Quorum.Empty() && (spare >= forQuorum || spare == forQuorum-1 && !hasNumbers)
 	return p
 }
 

@@ -93,7 +93,7 @@ func TestTheTitleSaysAtEachWidthThatTheCodeDoesNotRun(t *testing.T) {
 	for _, f.RealSource = range []bool{false, true} {
 		for width := 30; width <= 200; width++ {
 			title, _, _ := strings.Cut(pane(f, width, 12), "\n")
-			matches(t, title, "a model")
+			matches(t, title, "[aA] model")
 		}
 	}
 }

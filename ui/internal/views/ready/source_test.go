@@ -195,7 +195,7 @@ func TestNewerRaftSaysWhatDiffers(t *testing.T) {
 	async := slices.Concat([]string{"cluster raft=3.7 async=true"}, elected)
 	for _, more := range []string{"note taken", "step", "step 2", "step 3"} {
 		f := frameOf(t, 1, script(async, more)...)
-		matches(t, pane(f, 45, 12), "lanes of n1")
+		matches(t, pane(f, 45, 12), "Lanes of n1")
 		f.RealSource = true
 		matches(t, pane(f, 45, 12), "With AsyncStorageWrites")
 		if marked := regexp.MustCompile(`[✓▶·–✗] +(must|send|apply|publish|save|trigger|node.Advance).*`).FindString(pane(f, 45, 25)); marked != "" {

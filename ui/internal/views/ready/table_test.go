@@ -23,7 +23,7 @@ func TestTheFieldsUseTheRoomOfTheScreen(t *testing.T) {
 		"the way of a snapshot":   {snapshot, 50, 60, `Snapshot .*▶ file\s+.*n7\b`},
 		"the way of entries":      {commits, 50, 60, `CommittedEntries 2/5.*·▶ kv`},
 		"the last row":            {commits, 120, 40, `ReadStates +–`},
-		"one row for each field":  {commits, 120, 40, `\n   HardState {8}term.*\n   Entries.*\n   Messages.*\n   CommittedEntries 2/5.*\n   Snapshot`},
+		"one row for each field":  {commits, 120, 40, `\n +HardState {8}term.*\n +Entries.*\n +Messages.*\n +CommittedEntries 2/5.*\n +Snapshot`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := frametest.Of(t, frame.ReadyPage, tt.script...)

@@ -9,7 +9,6 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/pane/nodestate"
 	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
@@ -78,7 +77,7 @@ func TestWhatTheLevelsSay(t *testing.T) {
 		{"four nodes have a cut link", simple, "4", "cut 2->4", `[╌╎]`, ""},
 		{"equal stores that are cut get a line", simple, "3", "put color blue; put size large; settle", `kv  n1 n2 n3: color=blue size=large`, ""},
 		{"a full window does not displace match and next", numbers, "4 inflight=1", "put x 1; ready 1; first 1 deliver 1->2", `match +next`, ""},
-		{"but not in an election", numbers, "4", "campaign 2", `logs.*vote`, `logs.*match`},
+		{"but not in an election", numbers, "4", "campaign 2", `Logs.*vote`, `Logs.*match`},
 		{"several unsaved entries have a range", simple, "3", "put x 1; put y 2", `5-6 not saved`, ""},
 		{"a tick has the order of time", simple, "3", "put x 1; run 1 settled", `(?s)\d+ arrived.*MsgApp ·.*MsgAppResp ·`, `some`},
 		{"the title counts the losses", numbers, "5", "partition 1,2,3 | 4,5; put a 1; put b 2; ready 1; deliver all; ready 2; ready 3; step 1",
@@ -182,32 +181,16 @@ func TestAFoldOfSeveralTermsHasTheColourOfNone(t *testing.T) {
 	f := ledByN1(t, "nodes=3", "put a 1; put b 1; put c 1; settle")
 	f.Level = ringlayout.WithoutNumbers
 	g := draw(f, 80, 12)
-	if style := findStyle(t, g, 1, "1-5"); style != paint.Filled(paint.Dim) {
-		t.Errorf("the fold has the style %v:\n%s", style, g.Render(grid.Plain()))
+	if grey, _ := paint.TermTile(0); findStyle(t, g, 1, "1-5") != grey {
+		t.Errorf("the fold is not grey:\n%s", g.Render(grid.Plain()))
 	}
 }
 
-func TestABarHasTenLevelsAndIsFullOnlyAtItsTimeout(t *testing.T) {
-	const narrowest, limit = 3, 19
-	for _, isASCII := range []bool{false, true} {
-		b, seen := box{picture: &picture{Frame: &frame.Frame{Signs: frame.Signs{ASCII: isASCII}}}}, map[string]bool{}
-		for now := range limit + 1 {
-			full, rest := b.formatRisingBar(nodestate.Timer{Now: now, Limit: limit}, narrowest)
-			isFull := full == "███" || full == "###"
-			if seen[full] = true; isFull != (now == limit) || (full == "") != (now == 0) || grid.Width(full+rest) != narrowest {
-				t.Errorf("%d of %d is %q", now, limit, full+rest)
-			}
-		}
-		if len(seen) < 10 {
-			t.Errorf("the bar has the levels %v", seen)
-		}
-	}
-}
 
 func TestTheGapBeforeACompactionHasAColumn(t *testing.T) {
 	f := ledByN1(t, "nodes=3 catchup=1", "put a 1; put b 2; settle; isolate 3; put c 3; put d 4; put e 5; settle; snapshot 1; snapshot 2; settle")
 	got := draw(f, 120, 15).Render(grid.Plain())
-	if !regexp.MustCompile(`(?s)logs .* 6 +7-8 +9 .*n3 .*2/6 b=2▌ *· `).MatchString(got) {
+	if !regexp.MustCompile(`(?s)Logs .* 6 +7-8 +9 .*n3 .*2/6 b=2▌ *· `).MatchString(got) {
 		t.Errorf("no column shows that nobody has the entries 7 and 8:\n%s", got)
 	}
 }

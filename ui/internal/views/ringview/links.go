@@ -14,6 +14,7 @@ import (
 // This file draws the network without its messages: partitions, faults of single links, and idle links.
 
 // maxMeshNodes is the most nodes whose idle links are drawn. With more, the sides alone would look like a ring network.
+// So many have them only without a message, whose lane would cross them.
 const maxMeshNodes = 4
 
 // sideStyles are the colours of the letters for the sides.
@@ -92,7 +93,7 @@ func (p *picture) drawLink(w way, used *ways) {
 		path := p.pathOf(w, used)
 		p.drawLine(p.dash(path), paint.Warn, fault)
 		p.putAtEnd(path[:path.At(middle)+1], paint.Warn, "≈")
-	case len(p.nodes) > maxMeshNodes, p.isImpaired(w.back()):
+	case len(p.nodes) > maxMeshNodes, len(p.nodes) == maxMeshNodes && used.count() > 0, p.isImpaired(w.back()):
 	case !p.leavesLineToBack(w, used):
 		p.drawLine(p.dash(p.pathOf(w, used)), paint.Faint, idle)
 	}

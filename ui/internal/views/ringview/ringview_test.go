@@ -149,7 +149,7 @@ func TestWithinATickTheRingShowsTheStep(t *testing.T) {
 func TestNeitherASnapshotNorTheHeavyFrameHidesATimer(t *testing.T) {
 	f := ledByN1(t, "nodes=3", "snapshot 2; crash 1; run 3")
 	frametest.Select(f, 2)
-	if got := draw(f, 160, 15).Render(grid.Plain()); strings.Count(got, " timer ") != 2 || !strings.Contains(got, "snap") {
+	if got := draw(f, 160, 15).Render(grid.Plain()); strings.Count(got, "election timer") != 2 || !strings.Contains(got, "snap") {
 		t.Errorf("want two timers and a snapshot:\n%s", got)
 	}
 }
@@ -260,7 +260,7 @@ func TestNoColumnComesOrGoesWithAStep(t *testing.T) {
 		seen := map[string]bool{}
 		for f.At = 0; f.At <= last; f.At += 7 {
 			f.Ready = nil
-			_, logs, _ := strings.Cut(draw(f, w, 14).Render(grid.Plain()), "logs")
+			_, logs, _ := strings.Cut(draw(f, w, 14).Render(grid.Plain()), "Logs")
 			logs, _, _ = strings.Cut(logs, "\n")
 			columns := strings.ReplaceAll(titles.FindString(logs), " ", "")
 			if seen[columns] = true; !strings.HasSuffix(columns, "kv") {

@@ -107,7 +107,7 @@ func TestTheBoxNamesOrCountsEachReadyOfTheTick(t *testing.T) {
 		} else if hidden > 0 {
 			list += fmt.Sprintf(", %d more", hidden)
 		}
-		if box := strings.Join(rows, "\n"); len(areas) == 0 || !strings.Contains(box, list+"  press (") || !strings.Contains(box, "tick 15 ") {
+		if box := strings.Join(rows, "\n"); len(areas) == 0 || !strings.Contains(box, list+"  press (") || !strings.Contains(box, "Tick 15 ") {
 			t.Fatalf("width %d: the box lacks %q:\n%s", w, list, box)
 		}
 	}
@@ -126,7 +126,7 @@ func TestTheTitleSaysIfASummaryHasOnlyTheLastSteps(t *testing.T) {
 	f, g := frametest.Showing(s, frame.ClusterPage), grid.New(80, 6)
 	f.Tick = ticksummary.At(s.Lab().Kept(), f.At)
 	f.Tick.Skipped = 1
-	if Draw(f, g.Canvas()); !strings.Contains(g.Render(grid.Plain()), "tick 16 · only its last 16 steps") {
+	if Draw(f, g.Canvas()); !strings.Contains(g.Render(grid.Plain()), "Tick 16 · only its last 16 steps") {
 		t.Errorf("the box is\n%s", g.Render(grid.Plain()))
 	}
 }
