@@ -129,7 +129,7 @@ const (
 	highMessages = 8
 	manyMessages = 14 // for a cluster of manyNodes or more
 	manyNodes    = 5
-	minLogsBelow = 36 // the rows of a detail that has the logs below it
+	minLogsBelow = 35 // the rows of a detail that has the logs below it
 )
 
 // wantsBoxes reports whether a view has the cluster above its detail, if there is room.
@@ -170,14 +170,54 @@ func (s *Screen) clusterAbove(body grid.Rect, panes *[Panes]grid.Rect) grid.Rect
 	return body
 }
 
-// cutSpareRows gives the Ready the last rows of the views logs, progress and kv, until their lists need them.
+// Heights of the views logs, progress and kv while their lists are short, and of the panes that get the other rows.
+const (
+	usualLogs     = 22 // thirteen entries
+	usualStores   = 13 // ten keys, beside the operations
+	stackedStores = 16 // five keys, above as many operations
+	minSpareLogs  = 11 // the headings and seven entries
+	minSpareSteps = 8
+)
+
+// ownRows returns the rows that the logs, the progress or the stores keep while other panes share their view, and whether these
+// rows are enough. The length of a list does not change the rows, so the panes move only when it outgrows them.
+func (s *Screen) ownRows(body grid.Rect) (rows int, areEnough bool) {
+	needed := s.Detail
+	switch {
+	case s.Page == LogsPage:
+		rows = max(usualLogs, body.H*3/5)
+	case s.Page == ProgressPage && body.W < minBesideConfig:
+		rows = needed + usualConfig
+	case s.Page == ProgressPage:
+		rows = max(needed, body.H/3)
+	case storesWidth(body.W, s.Nodes) > 0:
+		rows, needed = max(usualStores, body.H/3), needed/2
+	default:
+		rows = min(stackedStores, body.H-partRows)
+	}
+	return rows, needed <= rows
+}
+
+// cutSpareRows gives the rows that the views logs, progress and kv do not need to the logs or the events, and to the Ready.
 func (s *Screen) cutSpareRows(body grid.Rect, panes *[Panes]grid.Rect) (rest, ready grid.Rect) {
-	rows := clamp(body.H/4, partRows, leastFields)
 	isWanted := s.Detail > 0 && s.Lesson == 0 && s.hasFrames() && panes[NodesPane].Empty() && !s.Unknown.Has(view.FactReady)
-	if !isWanted || body.H-rows < s.Detail {
+	own, areEnough := s.ownRows(body)
+	if !isWanted || !areEnough || body.H-own < partRows {
 		return body, grid.Rect{}
 	}
-	return below(body, rows)
+	other, least, wanted := LogsPane, minSpareLogs, body.H/2
+	if s.Page == LogsPage {
+		other, least, wanted = EventsPane, minSpareSteps+partRows, minSpareSteps
+	}
+	rest, spare := above(body, own)
+	if spare.H < least {
+		return below(body, partRows)
+	}
+	if spare.H-partRows >= wanted {
+		spare, ready = below(spare, partRows)
+	}
+	panes[other] = spare
+	return rest, ready
 }
 
 // Heights of the panes of the progress view, if they are below one another.
@@ -192,7 +232,10 @@ const (
 )
 
 // narrowConfig is the least width of the configurations beside the progress.
-const narrowConfig = 40
+const narrowConfig = 41
+
+// minBesideConfig is the least width at which the progress has all its columns beside the configurations.
+const minBesideConfig = 120
 
 // arrangeProgress shows what the leader knows of the members, and the configurations. A large
 // screen has the logs below them.
@@ -222,11 +265,18 @@ const (
 	lowPage         = 16
 )
 
+// storesWidth returns the width of the stores beside the operations, 0 if a view of that width has no room for both.
+func storesWidth(width, nodes int) int {
+	if left := max(storeKeys+nodes*storeColumn, width*2/5); width-left-gap >= operationsWidth {
+		return left
+	}
+	return 0
+}
+
 // arrangeKeyValue shows the stores and the clients' operations. A large screen has the logs
 // below them.
 func arrangeKeyValue(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
-	left := max(storeKeys+n.nodes*storeColumn, body.W*2/5)
-	if body.W-left-gap >= operationsWidth {
+	if left := storesWidth(body.W, n.nodes); left > 0 {
 		if body.H >= minLogsBelow {
 			body, panes[LogsPane] = above(body, body.H/2)
 		}
@@ -240,6 +290,9 @@ func arrangeKeyValue(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
 	panes[StoresPane], panes[OperationsPane] = above(body, rows)
 }
 
+// recoveryRows is the height that a wide screen needs for the recoveries after a crash and after a power loss.
+const recoveryRows = 27
+
 // arrangeDisk shows the selected node's files, and what a restart would recover. A large screen
 // has the calls of the Ready that writes the files, too.
 func arrangeDisk(body grid.Rect, _ needs, panes *[Panes]grid.Rect) {
@@ -247,9 +300,10 @@ func arrangeDisk(body grid.Rect, _ needs, panes *[Panes]grid.Rect) {
 		panes[FilesPane], panes[RecoveryPane] = above(body, body.H*2/3)
 		return
 	}
+	isWide := body.W >= minBands
 	panes[FilesPane], body = beside(body, body.W*5/8)
-	if body.H >= largePage {
-		body, panes[SourcePane] = above(body, body.H/2)
+	if body.H >= largePage || isWide && body.H > recoveryRows+LoopRows {
+		body, panes[SourcePane] = above(body, max(body.H/2, recoveryRows))
 	}
 	panes[RecoveryPane] = body
 }
