@@ -27,7 +27,7 @@ func (s *sheet) room(col *column, c grid.Canvas) grid.Canvas {
 // sharedRoom returns the part of the canvas right of all columns.
 func (s *sheet) sharedRoom(c grid.Canvas) grid.Canvas {
 	x := s.gutter + len(s.columns)*s.width + 1
-	return c.Sub(grid.Rect{X: x, W: c.W() - x, H: c.H()})
+	return c.Sub(grid.Rect{X: x, W: c.W() - x - 1, H: c.H()})
 }
 
 // row draws an index, and the entry that each node has there.

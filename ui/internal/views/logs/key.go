@@ -32,7 +32,7 @@ func (s *sheet) key(from, to uint64) (groups [][]paint.Piece) {
 
 // drawKey draws as much of the key as fits in a row, and returns the rest.
 func drawKey(row grid.Canvas, groups [][]paint.Piece) (rest [][]paint.Piece) {
-	for x := 1; len(groups) > 0 && x+paint.Width(groups[0]) <= row.W(); groups = groups[1:] {
+	for x := 1; len(groups) > 0 && x+paint.Width(groups[0]) < row.W(); groups = groups[1:] {
 		x = paint.Write(row, x, 0, row.W(), groups[0]...)
 	}
 	return groups

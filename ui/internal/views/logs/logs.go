@@ -20,6 +20,7 @@ const (
 	noteRows       = 2  // the least rows of the note below the logs
 	minNoteHeight  = 16 // the least height of a pane with a note, and with the key in its last row
 	maxColumnWidth = 48 // in a wider column the marks would be far from the entry
+	minPairsWidth  = 24 // a narrower column can have the words of its marks in the gutter
 	minWordsWidth  = 20 // the least width of a column that has the content and the word of a mark
 	// An entry has its content beside it if there is room for "learner n4". Otherwise all logs share a column for the
 	// content, and their own columns are only as wide as their headings need.
@@ -120,7 +121,7 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	}
 	for y, row := range s.headings {
 		if m := markOf[row[0]]; s.labelled {
-			body.Right(s.gutter-1, 1+y, m.style, grid.Fit(s.gutter-1, f.Say(m.word), "snap"))
+			body.Right(s.gutter-1, 1+y, m.style, grid.Fit(s.gutter-2, f.Say(m.word), "snap"))
 		}
 	}
 	s.findArriving(from, to)
@@ -154,7 +155,13 @@ func newSheet(f *frame.Frame, width int) *sheet {
 	}
 	s.first = max(s.first, 2) - 1 // a row for the last compacted entry
 	s.folds = s.fold(nodes)
-	s.gutter = 3 + max(s.widestIndex(), 3) + 2
+	s.gutter = 3 + max(s.widestIndex(), 3)
+	if width > frame.FullWidth {
+		s.gutter++ // a blank between the mark of the selected row and a long index
+	}
+	if (width-s.gutter)/len(nodes) < minPairsWidth {
+		s.gutter = max(s.gutter, len(" applied "))
+	}
 	s.divide(width-s.gutter, len(nodes), term)
 	s.columns = make([]column, len(nodes))
 	for i, n := range nodes {

@@ -77,21 +77,22 @@ func knowsMark(v *view.View, n *view.Node, m int) bool {
 	return !n.Unknown.Has(factOfMark[m])
 }
 
-// minLinedWidth is the least width of a column whose heading begins with a line.
+// minLinedWidth is the least width of a column whose heading ends with a line.
 const minLinedWidth = 20
 
 // drawTitle draws the node of a column, with its role and term.
 func (s *sheet) drawTitle(col *column, c grid.Canvas) {
-	line, start, style := '─', "── ", paint.Faint
+	name, line, markWidth := paint.Strong, paint.Faint, 1
+	isLined := s.width >= minLinedWidth
+	if isLined {
+		markWidth = len("> ")
+	}
 	if col.ID == s.f.Selected {
-		line, start, style = '━', "┏━ ", paint.AccentStrong
+		name, line = paint.AccentStrong, paint.Accent
+		c.Text(col.x-markWidth, 0, name, "▸")
 	}
-	title := c.Sub(grid.Rect{X: col.x, W: s.width, H: 1})
-	title.Repeat(0, 0, s.width, style, line)
-	if s.width < minLinedWidth {
-		start = ""
-	}
-	left := s.width - grid.Width(start+s.f.Node(col.ID)) - len("* ")
+	title := c.Sub(grid.Rect{X: col.x, W: s.width - markWidth, H: 1})
+	left := title.W() - grid.Width(s.f.Node(col.ID)) - len("*")
 	term := grid.Fit(left-1, " "+s.f.F("term %d", col.Term), "")
 	if term == "" {
 		digits := strconv.FormatUint(col.Term, 10)
@@ -100,15 +101,13 @@ func (s *sheet) drawTitle(col *column, c grid.Canvas) {
 	if col.HidesTerm() {
 		term = ""
 	}
-	if col.ID == s.f.Selected && start == "" { // a narrow heading can lack its heavy line
-		c.Text(col.x-1, 0, style, "┏")
-	}
-	x := title.Text(0, 0, style, start)
-	x = title.Within(x, 0, s.width-x-1, paint.Strong, s.f.Node(col.ID))
+	x := title.Within(0, 0, title.W(), name, s.f.Node(col.ID))
 	state := paint.StateOf(col.Node)
-	x = title.Text(x, 0, state.Style, s.role(state, s.width-x-grid.Width(term)-1))
+	x = title.Text(x, 0, state.Style, s.role(state, title.W()-x-grid.Width(term)))
 	x = title.Text(x, 0, paint.Term(col.Term), term)
-	title.Text(x, 0, style, " ")
+	if length := title.W() - x - 2; isLined && length > 1 {
+		title.Repeat(x+1, 0, length, line, '─')
+	}
 }
 
 // heading draws the heading of a column: its title, and the indexes of its marks.

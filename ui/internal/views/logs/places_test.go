@@ -100,7 +100,7 @@ func TestLastEntriesAreShownUntilOneIsSelected(t *testing.T) {
 	f := frametest.Of(t, frame.LogsPage, "cluster nodes=3 snapshot=100", "settle", "campaign 1", "settle")
 	lengthenLogs(f, 1000, 3)
 	shown := func() string { return frametest.Panes(f, 80, 24, panes).Render(grid.Plain()) }
-	if got := shown(); !strings.Contains(got, "992…1000 of 1000") {
+	if got := shown(); !strings.Contains(got, "993…1000 of 1000") {
 		t.Errorf("the last entries are not shown:\n%s", got)
 	}
 	f.Cursors[frame.LogsPane] = frame.Item{Kind: frame.Entry, Node: 1, Number: 500}
@@ -122,7 +122,7 @@ func TestEachCellCanBeClicked(t *testing.T) {
 	frametest.Panes(f, 80, 24, panes)
 	found := map[frame.Item]bool{}
 	for x := range 80 {
-		if s := f.HitAt(x, 12); s != nil {
+		if s := f.HitAt(x, 11); s != nil {
 			found[s.Item] = true
 		}
 	}

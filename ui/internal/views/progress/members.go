@@ -62,8 +62,12 @@ func newTable(f *frame.Frame, lead *view.Node, width int) *table {
 
 // member draws the row of a member.
 func (t *table) member(c grid.Canvas, p *view.Progress) {
+	name := paint.Strong
 	if p.ID == t.f.Selected {
-		c.Text(2, 0, paint.AccentStrong, "┏")
+		name = paint.AccentStrong
+		if t.f.Cursors[frame.ProgressPane].Kind == frame.Nothing { // else the selected row has the mark
+			c.Text(1, 0, name, "▸")
+		}
 	}
 	role := paint.In(paint.Faint, "–")
 	if n := t.f.View().Node(p.ID); p.Learner {
@@ -83,7 +87,7 @@ func (t *table) member(c grid.Canvas, p *view.Progress) {
 		}
 	}
 	t.Row(c,
-		paint.Cell{paint.In(paint.Strong, t.f.Node(p.ID)+" "), role}, state,
+		paint.Cell{paint.In(name, t.f.Node(p.ID)+" "), role}, state,
 		paint.CellOf(paint.Strong, strconv.FormatUint(p.Match, 10)), paint.CellOf(paint.Text, strconv.FormatUint(p.Next, 10)),
 		t.track.cell(p), active, inflight)
 }

@@ -83,7 +83,11 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	if hidden := notate.CountHiddenRows(f, top, room, len(rows)); hidden != nil {
 		right = hidden
 	}
-	below := drawFacts(body, min(len(rows)+1, left), maxRows, facts)
+	y := min(len(rows)+1, left)
+	if legendBelow && len(rows)+1 == left {
+		y-- // the legend instead of a blank row
+	}
+	below := drawFacts(body, y, maxRows, facts)
 	if legendBelow && below < body.H() {
 		paint.Write(body, 3, min(below+1, body.H()-1), c.W()-1, whole...)
 		if len(ls) == 1 {

@@ -38,10 +38,10 @@ func DrawOperations(f *frame.Frame, c grid.Canvas) {
 	narrow := body.W() < minWideTable
 	ownRow := narrow && body.H() > minVerdictHeight
 	if ownRow {
-		paint.Write(body, 3, 0, body.W(), verdict(f, body.W()-3)...)
+		paint.Write(body, 3, 0, body.W()-1, verdict(f, body.W()-4)...)
 		body = body.Sub(grid.Rect{Y: 1, W: body.W(), H: body.H() - 1})
 	}
-	requestWidth := min(max(body.W()/6, 14), 30)
+	requestWidth := min(max((body.W()+5)/6, 14), 30)
 	table := paint.NewTable(min(body.W(), maxTableWidth),
 		paint.Column{Title: "#", Width: max(len(fmt.Sprint(len(f.Summary.Operations))), 2), Right: true, Hidden: narrow},
 		paint.Column{Title: f.T("request"), Width: requestWidth}, paint.Column{Title: f.T("on"), Width: f.NodeWidth()},
@@ -85,7 +85,7 @@ func drawHanging(f *frame.Frame, c grid.Canvas) grid.Canvas {
 	const indent = 3
 	var rows []string
 	for _, h := range f.Hanging(f.At) {
-		if rows = append(rows, grid.Wrap(f.Say(h.Text), c.W()-indent)...); len(rows) > c.H()/2 {
+		if rows = append(rows, grid.Wrap(f.Say(h.Text), c.W()-indent-1)...); len(rows) > c.H()/2 {
 			rows = append(rows[:max(c.H()/2-1, 0)], "…")
 			break
 		}

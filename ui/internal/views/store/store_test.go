@@ -116,7 +116,7 @@ func filled(t testing.TB, count int) *frame.Frame {
 func selectedRow(t *testing.T, g *grid.Grid) string {
 	t.Helper()
 	for line := range strings.SplitSeq(g.Render(grid.Plain()), "\n") {
-		if strings.HasPrefix(line, " ▸") {
+		if strings.HasPrefix(line, "  ▸") {
 			return line
 		}
 	}

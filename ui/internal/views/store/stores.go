@@ -109,7 +109,7 @@ func (s *stores) head(c grid.Canvas) {
 		name := paint.Strong
 		if n.ID == s.f.Selected {
 			name = paint.AccentStrong
-			c.Text(x-1, 0, name, "┏")
+			c.Text(x-s.indent, 0, name, "▸")
 		}
 		c.Text(x, 0, state.Style, state.Glyph)
 		c.Within(x+s.indent, 0, s.room, name, s.f.Node(n.ID))
