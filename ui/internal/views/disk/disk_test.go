@@ -134,8 +134,8 @@ func TestRecordsAndFilesCanBeSelected(t *testing.T) {
 	for _, s := range slices.Clone(f.HitAreas) {
 		f.Cursors[frame.FilesPane] = s.Item
 		rows := strings.Split(draw(f, 80, 24).Render(grid.Plain()), "\n")
-		at := slices.IndexFunc(rows, func(line string) bool { return strings.HasPrefix(line, " ▸") })
-		if at < 0 || !strings.Contains(rows[at], s.Item.Name) || s.Item.Number > 0 && !strings.Contains(rows[at][:8], fmt.Sprint(s.Item.Number)) {
+		at := slices.IndexFunc(rows, func(line string) bool { return strings.HasPrefix(line, "  ▸") })
+		if at < 0 || !strings.Contains(rows[at], s.Item.Name) || s.Item.Number > 0 && !strings.Contains(rows[at][:9], fmt.Sprint(s.Item.Number)) {
 			t.Fatalf("%+v is selected, but the row that is marked as selected is %d in\n%s", s.Item, at, strings.Join(rows, "\n"))
 		}
 	}
