@@ -101,7 +101,7 @@ func TestDrawReadsFewStepsOfAnIdleCluster(t *testing.T) {
 	g := grid.New(80, 19)
 	Draw(f, g.Canvas())
 	got := g.Render(grid.Plain())
-	if !strings.Contains(got, "space-time from step ") || !strings.Contains(got, " ticks") {
+	if !strings.Contains(got, "Space-time from step ") || !strings.Contains(got, " ticks") {
 		t.Errorf("the pane does not say at which step the diagram begins:\n%s", got)
 	}
 	if len(reads) > frame.LookBack {

@@ -20,7 +20,7 @@ type gutter struct {
 }
 
 const (
-	gutterWidth  = 13 // the usual width without commands; split needs it before the gutter exists
+	gutterWidth  = 12 // the usual width without commands; split needs it before the gutter exists
 	commandWidth = 19
 )
 
@@ -30,7 +30,7 @@ func newGutter(f *frame.Frame, width int) gutter {
 	if f.Recorded() {
 		return recordedGutter(f, width)
 	}
-	g := gutter{step: 3 + max(len(strconv.Itoa(f.Newest)), 4)}
+	g := gutter{step: 3 + max(len(strconv.Itoa(f.Newest)), 3)}
 	g.tick = g.step + 2 + max(len(strconv.Itoa(f.Step(f.Newest).Tick)), 3)
 	g.command = g.tick
 	// The commands of a lesson are too long for the column, and its text has those that matter.
@@ -171,11 +171,11 @@ func (g gutter) drawPresent(p *picture, c grid.Canvas, y int) {
 		c.Right(g.tick, y, paint.Accent, p.f.T("now"))
 		return
 	}
-	now := grid.Fit(g.width+p.x[0]-3, p.f.F("now: step %d", p.f.At), p.f.F("now %d", p.f.At))
+	now := grid.Fit(g.width+p.x[0]-4, p.f.F("now: step %d", p.f.At), p.f.F("now %d", p.f.At))
 	if p.f.Recorded() {
 		now = p.f.F("step %d", p.f.At)
 	}
-	for x := 1 + c.Text(0, y, paint.AccentStrong, "━ "+now); x < c.W(); x++ {
+	for x := 1 + c.Text(1, y, paint.AccentStrong, "━ "+now); x < c.W()-1; x++ {
 		if cell := p.at(x-g.width, y-1); x < g.width || cell == nil || cell.empty() {
 			c.Repeat(x, y, 1, paint.Accent, '━')
 		}

@@ -13,29 +13,24 @@ import (
 	"raftviz/ui/paint"
 )
 
-// describe draws the panel. It describes the selected message or step. If nothing is selected, it
-// describes the current step. The legend of the signs is below, if there is room.
-func (p *picture) describe(c grid.Canvas, signs []legendSign) {
+// describe draws the details of the selected message or step. If nothing is selected, it describes the current step.
+func (p *picture) describe(c grid.Canvas) {
 	if c.W() == 0 || c.H() == 0 {
 		return
 	}
-	selected, y := p.f.Cursors[frame.SpaceTimePane], 0
+	selected, step := p.f.Cursors[frame.SpaceTimePane], p.f.At
 	if a := p.selectedArrow(selected); a != nil {
-		y = p.describeMessage(c, a)
-	} else {
-		step := p.f.At
-		if selected.Kind == frame.Moment && selected.Step <= p.f.Newest {
-			step = selected.Step
-		}
-		y = p.describeStep(c, p.f.Step(step), selected.Node)
+		p.describeMessage(c, a)
+		return
 	}
-	if rows := 1 + (len(signs)+1)/2; len(signs) > 0 && c.H()-y >= rows {
-		drawLegend(p.f, c.Sub(grid.Rect{Y: c.H() - rows, W: c.W(), H: rows}), signs)
+	if selected.Kind == frame.Moment && selected.Step <= p.f.Newest {
+		step = selected.Step
 	}
+	p.describeStep(c, p.f.Step(step), selected.Node)
 }
 
-// describeMessage describes a message and what became of it. It returns the row below.
-func (p *picture) describeMessage(c grid.Canvas, a *arrow) (y int) {
+// describeMessage describes a message and what became of it.
+func (p *picture) describeMessage(c grid.Canvas, a *arrow) {
 	f, m, kind := p.f, a.Message, paint.MessageStyle(a.Message)
 	body := paint.Heading(c, []paint.Piece{
 		paint.Label("#" + number(uint64(m.ID)) + " "), paint.In(paint.Strong, f.Node(m.From)),
@@ -60,7 +55,7 @@ func (p *picture) describeMessage(c grid.Canvas, a *arrow) (y int) {
 		style, status = paint.Bad, status+f.F("╳ lost at step %d", a.endStep)
 	}
 	body.Within(1, 0, body.W()-2, style, status)
-	y = p.drawParagraph(body, 1, f.Say(messages.ExplainIn(f.View(), m)))
+	y := p.drawParagraph(body, 1, f.Say(messages.ExplainIn(f.View(), m)))
 	if a.outcome == delivered {
 		for _, e := range f.Step(a.endStep).Events {
 			if e.Kind == view.Ignored || e.Kind == view.VoteIgnored {
@@ -72,37 +67,34 @@ func (p *picture) describeMessage(c grid.Canvas, a *arrow) (y int) {
 		y = p.drawParagraph(body, y, notate.Of(f).Entries(m.Entries, nil, notate.Whole).String())
 	}
 	if a.followers > 0 {
-		y = p.drawParagraph(body, y, f.F("The arrow also stands for %d later messages of this type on the same way.", a.followers))
+		p.drawParagraph(body, y, f.F("The arrow also stands for %d later messages of this type on the same way.", a.followers))
 	}
-	return 1 + y
 }
 
-// describeStep lists the events of a step: those of one node, or of all if node is 0. It returns
-// the row below.
-func (p *picture) describeStep(c grid.Canvas, s *view.Step, node view.NodeID) (y int) {
+// describeStep lists the events of a step: those of one node, or of all if node is 0.
+func (p *picture) describeStep(c grid.Canvas, s *view.Step, node view.NodeID) {
 	title := []paint.Piece{paint.Label(p.f.T("step ")), paint.In(paint.Strong, number(uint64(s.View.Step)))}
 	if p.f.Recorded() {
 		title = append(title, paint.In(paint.Strong, "  "+p.f.Clock(s.View.Step)))
 	} else {
 		title = append(title, paint.Label(p.f.T("  tick ")), paint.In(paint.Strong, number(uint64(s.Tick))))
 	}
-	body := paint.Heading(c, title)
+	body, y := paint.Heading(c, title), 0
 	for i := range s.Events {
 		if e := &s.Events[i]; (e.Kind != view.Raft || p.f.Raft) && (node == 0 || e.Node == node) {
 			y = p.drawParagraph(body, y, p.f.EventText(s, i))
 		}
 	}
 	if s.Source() != nil {
-		y = p.drawParagraph(body, y, s.Source().String())
+		p.drawParagraph(body, y, s.Source().String())
 	}
-	return 1 + y
 }
 
 // drawParagraph writes a text from row y on, and returns the row below.
 func (p *picture) drawParagraph(c grid.Canvas, y int, text string) int {
 	for _, line := range grid.Wrap(text, c.W()-4) {
 		if y >= c.H() {
-			c.Text(c.W()-1, c.H()-1, paint.Text, "…")
+			c.Text(c.W()-2, c.H()-1, paint.Text, "…")
 			break
 		}
 		c.Text(1, y, paint.Accent, p.f.Signs.Bar())
@@ -164,24 +156,37 @@ type legendSign struct {
 	style grid.Style
 }
 
-// drawLegend draws the signs, two in a row.
+// drawLegend draws the signs below a heading. They stand in columns if all of them fit in that way.
 func drawLegend(f *frame.Frame, c grid.Canvas, signs []legendSign) {
-	body := paint.Heading(c, []paint.Piece{paint.Label(f.T("signs"))})
+	const columnWidth = len("* commit advances  ")
+	if c.H() == 0 {
+		return
+	}
+	body := paint.Heading(c, paint.CellOf(paint.Title, f.T("signs")))
+	columns := body.W() / columnWidth
+	if len(signs) > columns*body.H() {
+		drawKey(f, body, signs)
+		return
+	}
 	for i, s := range signs {
-		x, y := 1+i%2*(c.W()/2), i/2
-		body.Text(body.Text(x, y, s.style, s.sign)+1, y, paint.Dim, grid.ClipWords(f.Say(s.means), c.W()/2-3))
+		x := 1 + i%columns*columnWidth
+		paint.Write(body, x, i/columns, x+columnWidth-1, paint.In(s.style, s.sign), paint.Label(" "+f.Say(s.means)))
 	}
 }
 
-// drawKey draws the first signs in one row, for a diagram without a panel beside it.
-func drawKey(f *frame.Frame, row grid.Canvas, signs []legendSign) {
-	x := 3
+// drawKey draws the signs one after another, as many as fit.
+func drawKey(f *frame.Frame, c grid.Canvas, signs []legendSign) {
+	x, y := 1, 0
 	for _, s := range signs {
 		meaning := " " + f.Say(s.means)
-		if x+grid.Width(s.sign+meaning+"  …") > row.W() {
-			row.Text(x, 0, paint.Dim, "…")
+		width := grid.Width(s.sign + meaning)
+		if x+width >= c.W() && y < c.H()-1 {
+			x, y = 1, y+1
+		}
+		if x+width+len("  ~") >= c.W() && y >= c.H()-1 {
+			c.Text(x, y, paint.Dim, "…")
 			return
 		}
-		x = row.Text(row.Text(x, 0, paint.Text, s.sign), 0, paint.Dim, meaning) + 2
+		x = c.Text(c.Text(x, y, s.style, s.sign), y, paint.Dim, meaning) + 2
 	}
 }

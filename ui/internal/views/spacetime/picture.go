@@ -19,9 +19,9 @@ type picture struct {
 	*sheet
 }
 
-// newPicture chooses the rows for a sheet of the given size.
+// newPicture chooses the rows for an area of the given size. The sheet leaves the last column blank.
 func newPicture(f *frame.Frame, w, h int) *picture {
-	return &picture{f: f, window: choose(f, w, h), sheet: &sheet{w: w, h: h, cells: make([]cell, w*h)}}
+	return &picture{f: f, window: choose(f, w, h), sheet: &sheet{w: w - 1, h: h, cells: make([]cell, (w-1)*h)}}
 }
 
 // visible reports whether a row is in the window.

@@ -21,18 +21,20 @@ import (
 
 // Sizes in columns and rows.
 const (
-	minPanelWidth = 116 // the least width of a pane with a panel beside the diagram
-	panelWidth    = 36
-	panelRows     = 4  // the height of a panel below the diagram
-	minKeyHeight  = 12 // the least height of a diagram that gives rows to the signs and the faults
-	readableLane  = 15 // the least width of a lane whose arrows have room for a label
+	minPanelWidth = 114 // the least width of a pane that always has the details and the signs
+	panelWidth    = 38  // their width beside the diagram
+	minBandHeight = 24  // the least height of a pane that has them below the diagram instead
+	panelRows     = 4   // the height of the details below a narrow diagram
+	minKeyHeight  = 12  // the least height of a diagram that gives rows to the signs and the faults
+	readableLane  = 15  // the least width of a lane whose arrows have room for a label
 )
 
 // Draw draws the diagram, and a panel that describes the selected item. If nothing is selected, the
 // panel describes the current step.
 func Draw(f *frame.Frame, c grid.Canvas) {
 	title := []paint.Piece{paint.In(paint.Title, f.T("space-time"))}
-	notes, colours := drawBody(f, c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1}))
+	c, details, legend := split(c, len(f.Nodes()), f.Cursors[frame.SpaceTimePane])
+	notes, colours := drawBody(f, c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1}), details, legend)
 	if notes != "" {
 		title = append(title, paint.Label(" "+notes))
 	}
@@ -40,18 +42,17 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 }
 
 // drawBody draws everything below the heading, and returns the notes for the title.
-func drawBody(f *frame.Frame, body grid.Canvas) (notes string, colours []paint.Piece) {
+func drawBody(f *frame.Frame, body, details, legend grid.Canvas) (notes string, colours []paint.Piece) {
 	lanes := len(f.Nodes())
-	body, panel := split(body, lanes, f.Cursors[frame.SpaceTimePane])
 	var keyRow grid.Canvas
 	if hasSpareRows := body.H() >= minKeyHeight && f.Lesson == nil; hasSpareRows { // a lesson has its own row of faults
-		if panel.H() <= panelRows {
-			body, keyRow = takeLastRow(body)
+		if legend.H() == 0 {
+			body, keyRow = cutRows(body, 1)
 		}
 		if faultrow.HasCut(f.View()) {
 			var faults grid.Canvas
-			body, faults = takeLastRow(body)
-			faults.Within(3, 0, faults.W()-3, paint.Warn, faultrow.Network(f, "║"))
+			body, faults = cutRows(body, 1)
+			faults.Within(3, 0, faults.W()-4, paint.Warn, faultrow.Network(f, "║"))
 		}
 	}
 	rows := body.H() - 1
@@ -71,13 +72,15 @@ func drawBody(f *frame.Frame, body grid.Canvas) (notes string, colours []paint.P
 	p.fade(body)
 	p.addHitAreas(body, left.width)
 	signs := used.signs(f)
-	p.describe(panel, signs)
+	p.describe(details)
+	drawLegend(f, legend, signs)
 	drawKey(f, keyRow, signs)
 	return p.omissions(), used.colours(f)
 }
 
-func takeLastRow(c grid.Canvas) (rest, row grid.Canvas) {
-	return c.Sub(grid.Rect{W: c.W(), H: c.H() - 1}), c.Row(c.H() - 1)
+// cutRows cuts the last rows off a canvas.
+func cutRows(c grid.Canvas, rows int) (rest, last grid.Canvas) {
+	return c.Sub(grid.Rect{W: c.W(), H: c.H() - rows}), c.Sub(grid.Rect{Y: c.H() - rows, W: c.W(), H: rows})
 }
 
 // omissions says what the diagram leaves out.
@@ -99,18 +102,37 @@ func (p *picture) omissions() (notes string) {
 	return strings.TrimSpace(notes)
 }
 
-// split divides the pane between the diagram and the panel. In a wide pane, the panel is at the
-// right. Otherwise it is below the diagram if an item is selected and there are enough rows. If
-// not, it is empty.
-func split(c grid.Canvas, lanes int, selected frame.Item) (diagram, panel grid.Canvas) {
-	w, h := c.W(), c.H()
-	if w >= minPanelWidth && w-panelWidth-gutterWidth >= lanes*readableLane {
-		return c.Sub(grid.Rect{W: w - panelWidth - 2, H: h}), c.Sub(grid.Rect{X: w - panelWidth, W: panelWidth, H: h})
+// split divides the pane between the diagram, the details and the legend. A wide pane has both below the diagram, or at its
+// right if it is low. Another pane has only the details of a selected item, if there are enough rows.
+func split(c grid.Canvas, lanes int, selected frame.Item) (diagram, details, legend grid.Canvas) {
+	w, h, hasSelection := c.W(), c.H(), selected.Kind != frame.Nothing
+	isWide := w >= minPanelWidth && w-panelWidth-gutterWidth >= lanes*readableLane
+	switch {
+	case isWide && h >= minBandHeight:
+		rows := h/7 + 1
+		if hasSelection { // a message has more details than a step
+			rows += 2
+		}
+		diagram, band := cutRows(c, rows)
+		drawDivider(band.Sub(grid.Rect{X: w / 2, W: 1, H: rows}))
+		return diagram, band.Sub(grid.Rect{W: w / 2, H: rows}), band.Sub(grid.Rect{X: w/2 + 1, W: w - w/2 - 1, H: rows})
+	case isWide:
+		drawDivider(c.Sub(grid.Rect{X: w - panelWidth - 1, W: 1, H: h}))
+		details, legend = cutRows(c.Sub(grid.Rect{X: w - panelWidth, W: panelWidth, H: h}), h*2/5)
+		return c.Sub(grid.Rect{W: w - panelWidth - 1, H: h}), details, legend
+	case hasSelection && h > minKeyHeight:
+		diagram, details = cutRows(c, panelRows)
+		return diagram, details, grid.Canvas{}
 	}
-	if selected.Kind == frame.Nothing || h < 12 {
-		return c, c.Sub(grid.Rect{})
+	return c, grid.Canvas{}, grid.Canvas{}
+}
+
+// drawDivider draws the line between two compartments, from the row of their headings down.
+func drawDivider(column grid.Canvas) {
+	column.Text(0, 0, paint.Frame, "─")
+	for y := 1; y < column.H(); y++ {
+		column.Text(0, y, paint.Frame, "│")
 	}
-	return c.Sub(grid.Rect{W: w, H: h - panelRows}), c.Sub(grid.Rect{Y: h - panelRows, W: w, H: panelRows})
 }
 
 // names writes above each lane the name of its node, and the node's term before the first row. It adds a later one: "term 1→2".
@@ -119,7 +141,7 @@ func (p *picture) names(c grid.Canvas) {
 		x, style := p.x[i]-1, paint.Strong
 		if id == p.f.Selected {
 			style = paint.AccentStrong
-			c.Text(x-1, 0, style, "┏")
+			c.Text(x-1, 0, style, "▸")
 		}
 		x = c.Within(x, 0, p.gap, style, p.f.Node(id))
 		if n := p.nodeBefore(id); n != nil {
