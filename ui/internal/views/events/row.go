@@ -94,10 +94,7 @@ func (r *row) draw(f *frame.Frame, t *paint.Table, c grid.Canvas, before *view.S
 	}
 	node, text := r.text(f)
 	style := styleOf(r.step, e)
-	name := paint.In(paint.Strong, node+" ")
-	if style == paint.Dim || style == paint.Text {
-		name.Style = style
-	}
+	name := paint.In(nameStyle(r.step, e.Node), node+" ")
 	if node == "" {
 		name.Text = "   "
 	}
@@ -113,7 +110,7 @@ func (r *row) draw(f *frame.Frame, t *paint.Table, c grid.Canvas, before *view.S
 	if f.Found != nil {
 		words = highlight(text, style, f.Found.Filter.Words())
 	}
-	sign := paint.In(style, eventlook.SignOf(e))
+	sign := paint.In(signStyle(e, style), eventlook.SignOf(e))
 	if isRefusal(e) {
 		sign.Text = "✗"
 	}
@@ -167,5 +164,39 @@ func styleOf(s *view.Step, e *view.Event) grid.Style {
 	if e.StopCause() == view.StoppedByRemoval {
 		return styles[view.Notable]
 	}
+	if m := messageOf(e); m != nil {
+		return paint.MessageStyle(m)
+	}
 	return styles[e.Kind.Weight()]
+}
+
+// messageOf returns the message that an event delivers, or the first one that it sends. It is nil for other events.
+func messageOf(e *view.Event) *view.Message {
+	if m, ok := e.Subject.(*view.Message); ok && e.Kind == view.Delivered {
+		return m
+	}
+	if rd, ok := e.Subject.(*view.Ready); ok && e.Kind == view.Sent && len(rd.Messages) > 0 {
+		return rd.Messages[0]
+	}
+	return nil
+}
+
+// nameStyle returns the style of a node's name after a step: that of its role if it leads or campaigns, else that of its term.
+func nameStyle(s *view.Step, id view.NodeID) grid.Style {
+	switch n := s.View.Node(id); {
+	case n == nil || !n.Up:
+		return paint.Dim
+	case n.Role != view.Follower:
+		return paint.StateOf(n).Style
+	default:
+		return paint.Term(n.Term)
+	}
+}
+
+// signStyle returns the style of an event's sign. It is the same as in space-time, unless the text warns.
+func signStyle(e *view.Event, text grid.Style) grid.Style {
+	if g := eventlook.GlyphOf(e); g.Rank > 0 && text != paint.Warn && text != paint.Bad {
+		return g.Style
+	}
+	return text
 }
