@@ -21,7 +21,7 @@ func init() {
 	speakers = append(speakers, &speaker{
 		name: "ready: inside", source: []string{"ui/internal/views/inside/", "ui/internal/code/examplestate/"}, steps: 4, speak: speakOfInside,
 		checks: insideBoxChecks().and(insideValueChecks(), insidePlaceChecks(), insideClientChecks(), insideCallChecks(), insideStartChecks(), insideNilChecks(),
-			insideVersionChecks(), wording("%v · a model", "serveChannels › proposals", "serveChannels › event loop", "in this step", "in earlier steps", "value", "written by", "read by"),
+			insideVersionChecks(), wording("%v · a model", "serveChannels › proposals", "serveChannels › event loop", "source", "in this step", "in earlier steps", "value", "written by", "read by"),
 			inLessons("client", "disk", "log", "membership changes", "the loop", "waits", "An arrow is a channel or a call. 2/5 means term 2, index 5.",
 				"» runs now, ✓ has run, ▶ runs next, ○ waits here")),
 	})

@@ -104,14 +104,14 @@ func (p *pane) drawNotes(c grid.Canvas) {
 // drawEntry draws a name, and a text from column x on. It returns the rows below them.
 func drawEntry(c grid.Canvas, x int, name string, text paint.Piece) grid.Canvas {
 	c.Text(2, 0, paint.Strong, name)
-	rows := 1
-	if grid.Width(text.Text) <= c.W()-x || c.H() <= 1 {
-		c.Within(x, 0, c.W()-x, text.Style, text.Text)
+	rows, width := 1, c.W()-x-1
+	if grid.Width(text.Text) <= width || c.H() <= 1 {
+		c.Within(x, 0, width, text.Style, text.Text)
 	} else {
-		lines := grid.Wrap(text.Text, c.W()-x)
+		lines := grid.Wrap(text.Text, width)
 		for y, line := range lines {
 			if y == c.H()-1 && y < len(lines)-1 {
-				line = grid.ClipWords(line+" "+lines[y+1], c.W()-x)
+				line = grid.ClipWords(line+" "+lines[y+1], width)
 			}
 			c.Text(x, y, text.Style, line)
 		}
@@ -129,7 +129,7 @@ func (p *pane) drawChosen(c grid.Canvas) grid.Canvas {
 		return c
 	}
 	if c.H() >= 2*leastTitled {
-		c = subtitle(c, id.Name)
+		c = paint.Heading(c, paint.CellOf(paint.Strong, id.Name)) // an identifier keeps its small letter
 		if value := p.chosenValue(); value != "" {
 			c = drawEntry(c, column, p.f.T("value"), paint.Plain(value))
 		}
@@ -163,7 +163,7 @@ func (p *pane) drawCalls(c grid.Canvas) grid.Canvas {
 	}
 	first, rows := len(p.begun), 0
 	for ; first > 0; first-- {
-		rows += below + wrappedRows(p.f.T(string(p.begun[first-1].Does)), c.W()-column)
+		rows += below + wrappedRows(p.f.T(string(p.begun[first-1].Does)), c.W()-column-1)
 		if rows > c.H() && first < len(p.begun) {
 			break
 		}
@@ -201,7 +201,7 @@ func (p *pane) drawEarlier(c grid.Canvas) {
 	for at, y := p.f.At-1, 0; at >= max(p.f.Oldest, p.f.At-maxEarlier) && y < c.H(); at-- {
 		if calls = examplestate.AppendCallsAt(calls[:0], p.f, at, p.ID); len(calls) > 0 {
 			c.Right(numberEnd, y, paint.Faint, strconv.Itoa(at))
-			p.drawChain(cells(c, numberEnd+2, y, c.W()), calls)
+			p.drawChain(cells(c, numberEnd+2, y, c.W()-1), calls)
 			y++
 		}
 	}

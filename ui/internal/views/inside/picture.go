@@ -17,9 +17,10 @@ import (
 
 // Widths of the picture.
 const (
-	usualPicture, leastRoomy, maxPicture = 48, 50, 72
+	leastPicture, usualPicture, leastRoomy, maxPicture = 45, 48, 50, 72
 	// A lane has room for "confChangeC" and its arrow. A shortLane is beside a box without a border.
 	leastLane, shortLane = 12, 9
+	leastBox             = 14 // it has room for three short keys with their values
 	leastRaftNode        = 18
 	maxRaftNode          = 30
 )
@@ -102,17 +103,23 @@ type picture struct {
 
 func (p *pane) drawPicture(c grid.Canvas, s *shape) {
 	// raftNode gets most of the columns beyond the usual width, because it has the longest texts.
-	raftNodeX := c.W() - min(max((c.W()-usualPicture+1)*3/4+leastRaftNode+1, leastRaftNode), maxRaftNode)
+	least := leastRaftNode
+	if c.W() >= leastPicture {
+		least++ // for the margin beside "snapshotIndex 0"
+	}
+	raftNodeX := c.W() - min(max((c.W()-usualPicture+1)*3/4+leastRaftNode+1, least), maxRaftNode)
 	d := picture{pane: p, shape: s, c: c, raftNodeX: raftNodeX, lanesX: min(max(c.W()*3/10, len("| MemoryStorage |")), raftNodeX-leastLane)}
 	d.bareLanesX = min(raftNodeX-shortLane, d.lanesX+3)
 	if s == &medium { // its boxes have short titles, so a piece of line can keep each label apart from them
-		d.lanesX = min(d.lanesX, raftNodeX-leastLane-len("--"))
+		d.lanesX = min(d.lanesX, max(raftNodeX-leastLane-len("--"), leastBox))
 	}
 	d.drawAPI()
 	d.drawStore()
 	for i, name := range [...]string{"confChangeC", "proposeC", "commitC", "applyDoneC"} {
 		switch y := s.channels[i]; {
 		case y < 0:
+		case i == 0:
+			d.drawLane(d.apiWidth(), y, lane{way: name, label: name, rightwards: true})
 		case p.Has(name):
 			d.drawLane(d.lanesX, y, lane{way: name, label: name, rightwards: name != "commitC"})
 		default: // the version without applyDoneC is known by the type of commitC
@@ -122,7 +129,7 @@ func (p *pane) drawPicture(c grid.Canvas, s *shape) {
 	d.drawResources()
 	p.drawRaftNode(c.Sub(grid.Rect{X: raftNodeX, W: c.W() - raftNodeX, H: s.raftNodeRows}))
 	if y := s.snapshotterReady; y >= 0 {
-		x := c.Text(1, y, d.style("snapshotterReady"), "main ")
+		x := c.Text(0, y, d.style("snapshotterReady"), "main ")
 		d.drawLane(x, y, lane{way: "snapshotterReady", label: "snapshotterReady"})
 	}
 	if p.f.Lesson == nil || p.f.Lesson.Away || slices.ContainsFunc(signals, d.isClosed) { // they would distract from a lesson
@@ -145,7 +152,7 @@ func (p *pane) drawBox(c grid.Canvas, b box) grid.Canvas {
 // drawBare draws the title of a box without a border and its value, which ends before column end if it can. It returns the
 // column after them.
 func (d *picture) drawBare(b box, y, end int, value string) int {
-	x := d.c.Text(1, y, d.style(b.ways...), b.title) + 1
+	x := d.c.Text(0, y, d.style(b.ways...), b.title) + 1
 	style := valueStyle(value)
 	if b.name == restAPI.name && x+grid.Width(value) > end { // the lane beside it has no column to spare
 		value = strings.TrimPrefix(value, "✗ ")
@@ -171,6 +178,14 @@ func (d *picture) area(b band) grid.Canvas {
 	return d.c.Sub(grid.Rect{Y: b.y, W: d.lanesX, H: b.rows})
 }
 
+// apiWidth returns the width of the REST API. Its box leaves a piece of line before "confChangeC".
+func (d *picture) apiWidth() int {
+	if d.shape != &medium {
+		return d.lanesX
+	}
+	return min(d.lanesX, d.raftNodeX-leastLane-1)
+}
+
 // drawAPI draws the REST API with the client above it, and its calls of the store below it.
 func (d *picture) drawAPI() {
 	value := d.stateAfter("httpKVAPI").Value(restAPI.name)
@@ -182,7 +197,7 @@ func (d *picture) drawAPI() {
 		d.drawCargo(d.area(d.api), examplestate.Request, true)
 		return
 	}
-	inner := d.drawBox(d.area(d.api), restAPI)
+	inner := d.drawBox(left(d.area(d.api), d.apiWidth()), restAPI)
 	inner.Within(0, 0, inner.W(), valueStyle(value), value)
 	d.drawClient(cells(d.c, 2, d.client, d.raftNodeX-1))
 
@@ -191,7 +206,7 @@ func (d *picture) drawAPI() {
 	if call != nil && call.Back {
 		text, name = "▲ Lookup", call.Function
 	}
-	row := cells(d.c, 2, d.calls, d.lanesX-1)
+	row := cells(d.c, 2, d.calls, d.apiWidth()-1)
 	d.hit(left(row, row.Text(0, 0, d.style("kvstore.Propose"), text)), name)
 	d.drawCargo(row, "kvstore.Propose", call != nil && !call.Back)
 }
@@ -223,7 +238,7 @@ func (d *picture) drawStore() {
 	var inner grid.Canvas
 	if area := d.area(d.store); d.store.rows < 3 {
 		d.drawBare(kvstore, d.store.y, 0, "")
-		inner = cells(area, 1, 1, area.W())
+		inner = cells(area, 0, 1, area.W())
 	} else {
 		inner = d.drawBox(area, kvstore)
 		lock := cells(area, area.W()-len(" mu -"), area.H()-1, area.W()-1)
@@ -265,10 +280,11 @@ func (d *picture) drawResources() {
 		x := d.lanesX
 		if rows.rows == 1 {
 			x = d.bareLanesX
-			if tooWide := 1+len(r.title)+1+grid.Width(value) >= x; tooWide && r.name == "snapshotter" {
+			if tooWide := len(r.title)+1+grid.Width(value) >= x; tooWide && r.name == "snapshotter" {
 				value = strings.TrimPrefix(value, d.f.T("at ")) // its lane has no column to spare
 			}
-			x = max(x, d.drawBare(r.box, rows.y, x-1, value))
+			end := d.drawBare(r.box, rows.y, x-1, value)
+			x = max(x, end, min(end+1, d.raftNodeX-len("<")-len(r.label))) // a blank, if the label has room
 		} else {
 			inner := d.drawBox(d.area(rows), r.box)
 			inner.Within(0, 0, inner.W(), valueStyle(value), value)
@@ -332,7 +348,7 @@ func drawLabel(row grid.Canvas, style grid.Style, label, cargo string) {
 		x := row.Text(row.Text((row.W()-both)/2, 0, style, label), 0, style, " ")
 		row.Text(x, 0, paint.Strong, cargo)
 	case width <= row.W():
-		row.Text((row.W()-width)/2, 0, style, label)
+		row.Text(max((row.W()-width)/2, min(row.W()-width, 1)), 0, style, label) // a single spare column is before it
 	case cargo != "" && grid.Width(cargo) <= row.W():
 		row.Text((row.W()-grid.Width(cargo))/2, 0, paint.Strong, cargo)
 	default:
@@ -347,7 +363,7 @@ func (d *picture) isClosed(signal string) bool {
 
 // drawSignals draws the channels that a stop closes. A closed one has a cross.
 func (d *picture) drawSignals() {
-	x := 1
+	x := 0
 	for _, name := range signals {
 		row := cells(d.c, x, d.signals, x+len(name)+2)
 		mark := "· "
