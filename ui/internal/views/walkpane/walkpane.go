@@ -19,7 +19,7 @@ const (
 	// margin is the number of columns before the text of a row.
 	margin = 3
 	// The list of calls has callsWidth columns beside the code, in a view of at least minCallsView columns.
-	callsWidth, minCallsView = 32, 110
+	callsWidth, minCallsView = 33, 108
 	// The variables get a third of a view that has at least minVariablesView rows.
 	minVariablesView = 10
 )
@@ -35,8 +35,12 @@ func DrawAround(f *frame.Frame, c grid.Canvas) (code grid.Canvas) {
 		drawVariables(f, c.Sub(grid.Rect{Y: room.H, W: c.W(), H: c.H() - room.H}))
 	}
 	if c.W() >= minCallsView {
-		drawCalls(f, c.Sub(grid.Rect{X: c.W() - callsWidth, W: callsWidth, H: room.H}))
-		room.W -= callsWidth + 2
+		room.W -= callsWidth + 1
+		drawCalls(f, c.Sub(grid.Rect{X: room.W + 1, W: callsWidth, H: room.H}))
+		c.Text(room.W, 0, paint.Frame, "─")
+		for y := 1; y < room.H; y++ {
+			c.Text(room.W, y, paint.Frame, "│")
+		}
 	}
 	return c.Sub(room)
 }
@@ -55,7 +59,7 @@ func drawCalls(f *frame.Frame, c grid.Canvas) {
 	calls, present := f.Walk.Calls()
 	top := max(min(present-c.H()/3, len(calls)-c.H()), 0)
 	for i := top; i < min(top+c.H(), len(calls)); i++ {
-		row, call := c.Row(i-top), calls[i]
+		row, call := c.Sub(grid.Rect{Y: i - top, W: c.W() - 1, H: 1}), calls[i]
 		end, style := row.W(), paint.Text
 		if step := f.Walk.Lines[call.Index].Step; i == top || step != f.Walk.Lines[calls[i-1].Index].Step {
 			end = paint.WriteRight(row, end, 0, paint.In(paint.Faint, f.F("step %d", step))) - 1
