@@ -65,6 +65,7 @@ func TestSignsAreFoundInTheirPlace(t *testing.T) {
 		{"◀ step 4", "◀ step", "▶  ◀─  ▲ ▼"},
 		{"commit 4→5", "→  ←  ↔", "226+"},
 		{"voters n1 ~n4", "+n4  ~n4  -n4", "≈"},
+		{"timer ▰▱▱", "▰▰▰▱▱", "███"},
 		{"━▸ logs", "━▸", "▸"},
 		{"╭╌╌╌┃ n1 ┃╌╌╌╮", "├╌╌┤  ╎", "┄ ┆ ╍ ╏"},
 		{"╭┄┄┄ n4 ┄┄┄╮", "┄ ┆ ╍ ╏", "├╌╌┤  ╎"},
@@ -83,7 +84,7 @@ func TestSignsAreFoundInTheirPlace(t *testing.T) {
 // The help must not explain a symbol that the screen no longer has.
 func TestSomePackageDrawsEachSymbol(t *testing.T) {
 	var source strings.Builder
-	for _, dir := range []string{"ui/internal/views", "ui/internal/scene", "ui/paint", "ui/frame", "ui/internal/pane", "cluster/explain", "ui/internal/code"} {
+	for _, dir := range []string{"ui/internal/views", "ui/internal/scene", "ui/paint", "ui/frame", "ui/internal/pane", "cluster/explain", "ui/internal/code", "ui/lessons/lessonview"} {
 		files := os.DirFS("../../../../" + dir)
 		err := fs.WalkDir(files, ".", func(name string, _ fs.DirEntry, err error) error {
 			isOtherSource := strings.HasSuffix(name, ".go") && !strings.HasSuffix(name, "_test.go") && !strings.HasPrefix(name, "signs/")
