@@ -41,6 +41,7 @@ const (
 	helpCommand = 13
 	helpName    = 16 // for the description of a command without a key
 	helpText    = 30
+	helpRule    = 72 // the end of the line after a title
 )
 
 // title begins a section.
@@ -48,7 +49,11 @@ func (h *helpPage) title(text string) {
 	if len(h.lines) > 0 {
 		h.lines = append(h.lines, nil)
 	}
-	h.lines = append(h.lines, frame.Words(paint.Title, text))
+	line := frame.Words(paint.AccentStrong, text)
+	if x := grid.Width(text) + 1; x < min(h.width, helpRule) {
+		line = append(line, frame.Part{At: x, Style: paint.Frame, Text: strings.Repeat("─", min(h.width, helpRule)-x)})
+	}
+	h.lines = append(h.lines, line)
 }
 
 // beginTopic begins a section, and lists it among the topics.
@@ -71,6 +76,10 @@ func (h *helpPage) text(text string) {
 
 // row adds a row whose description begins in a column. It wraps the description.
 func (h *helpPage) row(parts frame.Line, column int, text string) {
+	style := paint.Dim // the name stands out
+	if parts[0].Style == paint.Key {
+		style = paint.Text
+	}
 	for _, p := range parts {
 		column = max(column, p.At+grid.Width(p.Text)+1) // a long name moves the description
 	}
@@ -78,7 +87,7 @@ func (h *helpPage) row(parts frame.Line, column int, text string) {
 		if i > 0 {
 			parts = nil
 		}
-		h.lines = append(h.lines, append(parts, frame.Part{At: column, Text: line}))
+		h.lines = append(h.lines, append(parts, frame.Part{At: column, Style: style, Text: line}))
 	}
 }
 

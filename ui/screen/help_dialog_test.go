@@ -8,6 +8,7 @@ import (
 
 	"raftviz/ui/frametest"
 	"raftviz/ui/lang"
+	"raftviz/ui/paint"
 	"raftviz/ui/screen/screentest"
 )
 
@@ -26,7 +27,7 @@ func TestEachTopicOfTheHelpLeadsToItsSectionAndBack(t *testing.T) {
 				d := s.M.Frame().Dialog
 				if isLastPage := d.Scroll == len(d.Lines)-18; isLastPage {
 					s.Shows(topic.Does)
-				} else if top := d.Lines[d.Scroll]; len(top) != 1 || !strings.HasSuffix(topic.Does, top[0].Text) {
+				} else if top := d.Lines[d.Scroll]; len(top) == 0 || top[0].Style != paint.AccentStrong || !strings.HasSuffix(topic.Does, top[0].Text) {
 					t.Errorf("%s: %q leads to\n%s", name, topic.Does, s.M.View())
 				}
 				if s.Press("esc"); s.M.Frame().Dialog.Chosen != i {

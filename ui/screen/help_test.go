@@ -83,7 +83,7 @@ func TestASearchInTheHelpFindsTheFirstStep(t *testing.T) {
 func TestHelpExplainsTheSignsOnTheScreenBeforeAllKeys(t *testing.T) {
 	s := open(t, 80, 24)
 	s.Press("?", " ", " ")
-	shown, more, _ := strings.Cut(s.M.overlay.(*topicPager).Plain(), "\nall keys\n")
+	shown, more, _ := strings.Cut(s.M.overlay.(*topicPager).Plain(), "\nall keys ─")
 	if !strings.Contains(shown, "▐2▌") || strings.Contains(shown, "★") || !strings.Contains(more, "\n★ ") {
 		t.Errorf("before all keys, the help has\n%s", shown)
 	}
