@@ -8,6 +8,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/ui/lang"
 	"raftviz/ui/lessons/lessonstate"
+	"raftviz/ui/paint"
 	"raftviz/ui/screen"
 	"raftviz/walkthrough"
 )
@@ -110,12 +111,25 @@ func (b library) openListAt(m *screen.Model, current *walkthrough.Lesson) {
 		add("", b.homeworkWalk(m, l, progress), !progress.Of(l).Finished)
 	}
 	for _, group := range walkthrough.Groups {
-		items = append(items, screen.Item{Does: m.Say(group.Title), IsHeading: true})
-		for _, l := range say.Each(group.Names, course.Find) {
+		lessons := say.Each(group.Names, course.Find)
+		items = append(items, groupItem(m, m.Say(group.Title), lessons, progress))
+		for _, l := range lessons {
 			add(strconv.Itoa(course.Number(l)), Walk{Lesson: l, Course: course, Progress: progress}, l == current)
 		}
 	}
 	m.OpenLessonList(screen.Menu{Title: m.T("the course"), Items: func(*screen.Model) []screen.Item { return items }, At: at}, present)
+}
+
+// groupItem returns the heading of a group, with a square for each lesson. The squares of the finished lessons are filled.
+func groupItem(m *screen.Model, title string, lessons []*walkthrough.Lesson, p *walkthrough.Progress) screen.Item {
+	finished := 0
+	for _, l := range lessons {
+		if p.Of(l).Finished {
+			finished++
+		}
+	}
+	squares := strings.Repeat("■", finished) + strings.Repeat("□", len(lessons)-finished)
+	return screen.Item{Does: title + "  " + squares + " " + paint.OutOf(m.Language, finished, len(lessons)), IsHeading: true}
 }
 
 // practiceItem returns the row that leads to the practice lessons, because a low screen has no room for their group.
@@ -130,7 +144,7 @@ func (b library) practiceItem(m *screen.Model, p *walkthrough.Progress) screen.I
 
 // lessonItem returns the row of a lesson. Its number selects it, but is not shown, because it is not its place in the course.
 func lessonItem(m *screen.Model, number string, w Walk) screen.Item {
-	sign, about := " ", w.Lesson.Name+" · "+m.F("%d minutes", w.Lesson.Minutes)
+	sign, about := "○", w.Lesson.Name+" · "+m.F("%d minutes", w.Lesson.Minutes)
 	if w.Progress.Of(w.Lesson).Finished {
 		sign = "✓"
 	}
