@@ -20,7 +20,7 @@ func init() {
 		checks: progressHeadChecks().and(elsewhere(", committed"), progressRowChecks(), progressPauseChecks(), progressQuorumChecks(), configPaneChecks(), obstacleChecks(), waitingReadChecks(),
 			wording("progress", "member", "state", "active", "inflight", "node", "role", "term", "vote", "leader", "last", "commit", ": ", "; ",
 				"for ", "majority", ", ", "to commit", "committed", "on all nodes:", "on %s:", "held back", "nobody",
-				"a change", "configuration", "  applied by each node"),
+				"a change", "logs", "configuration", "  applied by each node"),
 			elsewhere("  leader %v, term %d, runs in another process", "The files do not say what a leader knows about the other members.",
 				"log, empty", "no voter is in the configuration", "the leader has no entry of its term %d yet, so it commits nothing",
 				"unknown", "down", "runs in another process, so its configuration is not known here")),
