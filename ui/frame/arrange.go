@@ -336,7 +336,7 @@ func (s *Screen) placeText(body grid.Rect) (text, rest grid.Rect) {
 	if columns, _ := LessonWidth(body.W); !s.hasTextAbove() {
 		return beside(body, columns)
 	}
-	return above(body, min(s.Lesson, max(body.H-minView, body.H/2)))
+	return above(body, min(s.Lesson, max(body.H-minView-s.pictureTitle(), body.H/2)))
 }
 
 // minPage is the height that most views need to show more than their main pane.

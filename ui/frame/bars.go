@@ -33,22 +33,24 @@ func (s *Screen) bars() bars {
 		b = s.framedBars()
 	}
 	b.curl = rowIf(s.CurlWidth > 0 && s.CurlWidth < s.W && s.H >= minPanesHeight)
-	if wanted := s.rowsOfPicture(); s.isSmall() || wanted > 0 && s.H-b.height()-s.Lesson < wanted {
+	wanted := s.rowsOfPicture()
+	if s.isSmall() || wanted > 0 && s.H-b.height()-s.Lesson < wanted {
 		b.tabs, b.timeline = 0, 0
-		if needsRow := s.H-b.height()-s.Lesson < wanted; needsRow && b.foot > 0 && !s.Slide.HasTimeline {
-			b.status = 0
-		}
+	}
+	const forFrames = 2
+	if needsRow := wanted > 0 && s.H-b.height()-s.Lesson < wanted+forFrames; needsRow && b.foot > 0 && !s.Slide.HasTimeline {
+		b.status = 0
 	}
 	return b
 }
 
-// framedBars returns the bars of a screen with frames. The foot has one of the others: see placeInBorders. A high view 1 has
+// framedBars returns the bars of a screen with frames. The foot has one of the others: see placeInBorders. A high ring has
 // two boxes, and the timeline closes the upper one.
 func (s *Screen) framedBars() bars {
 	uses := s.Slide
 	switch {
 	case s.Lesson == 0:
-		return bars{header: 1, tabs: 1, timeline: rowIf(s.Page == ClusterPage && s.H >= roomyHeight), foot: 1, status: 1}
+		return bars{header: 1, tabs: 1, timeline: rowIf(s.Page == ClusterPage && s.hasRing() && s.H >= roomyHeight), foot: 1, status: 1}
 	case s.Presented || uses.HasAddress:
 		hasTabs := uses.HasTabs || !s.Presented && s.H >= roomyHeight
 		return bars{header: rowIf(uses.HasAddress), tabs: rowIf(hasTabs), foot: 1, status: rowIf(uses.HasTimeline || s.H >= roomyHeight)}

@@ -22,7 +22,7 @@ const (
 	largeWidth       = 160
 	wideProgramWidth = 110
 
-	barRows     = 4 // and from roomyHeight on, one for the timeline
+	barRows     = 4 // and below a ring from roomyHeight on, one for the timeline
 	fullHeight  = FullHeight - barRows
 	loopHeight  = roomyHeight - barRows - 1
 	largeHeight = 45 - barRows - 1
@@ -269,5 +269,4 @@ func (l *Layout) placeCluster(s *Screen, p plan) {
 func (l *Layout) placeRing(s *Screen, r grid.Rect) {
 	l.Ring, l.Panes[NodesPane], l.Panes[MessagesPane] = s.Ring, r, r
 	l.Ring.W, l.Ring.H, l.Ring.HasFrames = r.W, r.H, s.hasFrames()
-	l.Ring.IsOfLesson = s.Lesson > 0
 }

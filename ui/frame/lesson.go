@@ -12,7 +12,7 @@ func (s *Screen) planLesson(body grid.Rect) (p plan) {
 	case !s.LessonDetail.HasReady():
 		return s.planBeginner(body)
 	case s.hasRing() && !s.hasTextAbove() && s.hasFrames(): // each such page has the same places
-		body, p.ready = below(body, clamp(body.H-stackedRingHeight, leastFields, fieldRows)+s.stageRows()-1)
+		body, p.ready = below(body, clamp(body.H-stackedRingHeight, leastFields, fieldRows)+s.stageRows())
 		if !s.HasTick {
 			p.ready, p.stages = below(p.ready, s.stageRows())
 		}
@@ -22,7 +22,7 @@ func (s *Screen) planLesson(body grid.Rect) (p plan) {
 		body, p.ready = below(body, clamp(body.H-usualCaption-s.roomyPicture(), codeRows, wholeLoop))
 		p.ready, p.loop = s.cutLoop(p.ready)
 	default:
-		fields, stages := s.lessonReadyRows(body.H - s.statusRows(1) + 1)
+		fields, stages := s.lessonReadyRows(body.H)
 		body, p.stages = below(body, stages)
 		body, p.ready = below(body, fields)
 	}

@@ -81,9 +81,9 @@ func (s *Screen) usualPicture() int {
 	case s.hasRing():
 		return usualRingHeight
 	case rows > 1:
-		return rows*flatBoxHeight + roomyArrows
+		return s.pictureTitle() + rows*flatBoxHeight + roomyArrows
 	}
-	return usualBoxHeight + usualArrows
+	return s.pictureTitle() + usualBoxHeight + usualArrows
 }
 
 // roomyPicture returns the height at which the picture leaves out nothing of a usual step.

@@ -24,7 +24,7 @@ func TestTheFirstLessonsAddOnePartAtATime(t *testing.T) {
 			{"five-minutes", 1, []string{"follower", messages}, []string{"  logs  ", "Msg", "match", ready, "Ready", "disk up"}},
 			{"five-minutes", 4, []string{"▐y=1 ✓"}, []string{"[y=1", "applied", "match", "is no leader", "has committed", ready}},
 			{"five-minutes", 5, []string{"▐y=1 ✓"}, []string{"applied", ready}},
-			{"tour", 0, []string{"follower", " logs "}, []string{ready}},
+			{"tour", 0, []string{"follower", " Logs "}, []string{ready}},
 			{"tour", 2, []string{ready}, nil},
 		} {
 			s := openCourseAt(t, tt.lesson, 1)
@@ -95,7 +95,7 @@ func TestAStepCanAskForTheRingOrTheRow(t *testing.T) {
 	steps := "## Ring\nSee.\n```raft view=ring show=messages\nsettle\ncampaign 1\nready 1\n```\n## Row\nSee.\n```raft view=cluster\nsettle\n```\n"
 	s := openLesson(t, 80, 24, head+steps)
 	s.Send(func() { s.lesson().walkTo(s.M, lessonstate.Position{Step: 0, Ran: true}) })
-	s.Shows("1 ring", "vote for me?")
+	s.Shows("Cluster", "vote for me?")
 	s.Lacks("Ready", "1/3")
 	s.Send(func() { s.lesson().walkTo(s.M, lessonstate.Position{Step: 1, Ran: true}) })
 	s.Shows("1 cluster")

@@ -143,7 +143,7 @@ func TestALessonGoesFromStepToStep(t *testing.T) {
 	}
 	s.Press(" ")
 	s.at(5, false)
-	s.Shows("the end", "1 of 1 question answered right")
+	s.Shows("The end", "1 of 1 question answered right")
 	s.Press(" ")
 	s.Status("", "this was the last lesson; q quits")
 	s.Press("backspace")

@@ -202,7 +202,7 @@ func TestALinkHasNoWithheldSolutions(t *testing.T) {
 	p.Press("X")
 	p.Shows("Crash n3.")
 	p.Press("X") // without the solution, its violation cannot be expected
-	p.Shows("the end")
+	p.Shows("The end")
 	if _, err := walkthrough.Parse("ours.md", text); err == nil {
 		t.Error("a file can lack the solutions too")
 	}

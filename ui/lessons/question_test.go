@@ -48,7 +48,7 @@ func (s *lessonScreen) showsText(spans []walkthrough.Span) {
 		}
 		text += span.Text
 	}
-	withoutBlanks := func(text string) string { return strings.Join(strings.Fields(text), "") }
+	withoutBlanks := func(text string) string { return strings.Join(strings.Fields(strings.ReplaceAll(text, "│", "")), "") }
 	if !strings.Contains(withoutBlanks(s.M.View()), withoutBlanks(text)) {
 		s.failf("the screen lacks %q", text)
 	}
@@ -142,7 +142,7 @@ func TestTheEndKeepsTheClusterOfASolvedTask(t *testing.T) {
 	s := presentAt(t, "shape", 13, false)
 	s.Do("campaign 3", "settle", "put own 7", "settle")
 	s.Press(" ")
-	s.Shows("the end", "own=7")
+	s.Shows("The end", "own=7")
 	s.Lacks("free play")
 }
 

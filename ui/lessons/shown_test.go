@@ -34,7 +34,8 @@ func factsOfPicture(s *lessonScreen) []string {
 		}
 		picture.WriteString(row + "\n")
 	}
-	return slices.Compact(slices.Sorted(slices.Values(pictureFact.FindAllString(picture.String(), -1))))
+	text := strings.ReplaceAll(picture.String(), "── Tick ", "── tick ")
+	return slices.Compact(slices.Sorted(slices.Values(pictureFact.FindAllString(text, -1))))
 }
 
 // visitPictures calls visit for each page of a lesson after its commands, as a reader and a class see it.

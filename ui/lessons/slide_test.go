@@ -26,7 +26,7 @@ func lessonWith(steps string) string {
 }
 
 func TestASlideHasOnlyTheControlsThatAreUsed(t *testing.T) {
-	const tabs, header = "4 space-time", "seed 1"
+	const tabs, header = "4 space-time", "✓ safe"
 	s := presentFirstLesson(t, lessonstate.Position{Step: 1, Ran: true})
 	s.Lacks(tabs, header, "●\n")
 	s.Press("3")
@@ -46,9 +46,10 @@ func TestTheRingFillsACenteredSlide(t *testing.T) {
 	s := presentFirstLesson(t, lessonstate.Position{Step: 1})
 	for _, size := range [][2]int{{80, 24}, {120, 35}, {200, 55}} {
 		s.Resize(size[0], size[1])
-		const statusAndKeys = 2
-		ring := s.M.Layout().Panes[frame.NodesPane]
-		if l := s.M.Layout(); ring.W != min(size[0], 120) || ring.X != (size[0]-ring.W)/2 || l.Lesson.H+ring.H+statusAndKeys != min(size[1], 32) {
+		const borders = 2
+		l := s.M.Layout()
+		ring, fillsRows := l.Panes[frame.NodesPane], l.Status.Bottom()-l.Lesson.Y+l.Keys.H == min(size[1], 35)
+		if ring.W != min(size[0], 120)-borders || ring.X != (size[0]-ring.W)/2 || ring.Y != l.Lesson.Bottom() || ring.Bottom() != l.Foot.Y || !fillsRows {
 			s.failf("the ring has %dx%d cells", ring.W, ring.H)
 		}
 	}

@@ -55,7 +55,7 @@ func TestASlideHasThePictureOfItsText(t *testing.T) {
 		{"both disks", "ready", 14, after, []string{"n2 ✗, commit 4 on disk", "n3 ✗, commit 5 on disk"}, nil},
 		{"one name for a stage", "ready", 6, after, []string{"saveWAL"}, []string{"save-wal"}},
 		{"the value of a long key", "shape", 10, before, []string{"/greeting=hello"}, nil},
-		{"a timer that has not run out", "election", 3, after, []string{"15 of 16"}, []string{"▰▰▰"}},
+		{"a timer that has not run out", "election", 3, after, []string{"15 of 16"}, []string{"▰▰▰▰"}},
 		{"no alert above a summary", "crash", 13, after, []string{"What you have learnt"}, []string{"breach"}},
 		{"a marked key of a long store", "snapshot", 11, after, []string{"… l=12"}, nil},
 		{"no unexplained tag", "ready", 9, before, []string{"MsgSnap"}, []string{"no campaign"}},

@@ -63,7 +63,7 @@ func TestALessonRestoresTheTerminal(t *testing.T) {
 		"ctrl-c while a step runs":    {Keys: " \x03"},
 		"SIGTERM":                     {Signal: syscall.SIGTERM, Code: screentest.Terminated},
 		"SIGTERM in free play":        {Before: " T", Shown: "free play", Signal: syscall.SIGTERM, Code: screentest.Terminated},
-		"q at the end":                {Before: toTheEnd, Shown: "the end", Keys: "q"},
+		"q at the end":                {Before: toTheEnd, Shown: "The end", Keys: "q"},
 		"q in the next lesson":        {Before: toTheEnd + " ", Shown: "Once more", Keys: "q"},
 		"ctrl-c in the next lesson":   {Before: toTheEnd + " ", Shown: "Once more", Keys: "\x03"},
 		"SIGTERM in the next lesson":  {Before: toTheEnd + " ", Shown: "Once more", Signal: syscall.SIGTERM, Code: screentest.Terminated},

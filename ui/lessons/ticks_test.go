@@ -15,9 +15,9 @@ func TestTheTickKeyGoesThroughAStepAboutTicks(t *testing.T) {
 		s.Shows(fmt.Sprintf("timer %d→%d of 16", tick-1, tick))
 	}
 	s.Press(".")
-	s.Shows("The chart shows", "tick 5 ·", "the step ends here")
+	s.Shows("The chart shows", "Tick 5 ·", "the step ends here")
 	s.Press(",")
-	s.Shows("tick 4 ·")
+	s.Shows("Tick 4 ·")
 	s = openCourseAt(t, "election", 7)
 	s.Press(".")
 	s.Shows("tick 15 ", "choose an answer")
@@ -26,7 +26,7 @@ func TestTheTickKeyGoesThroughAStepAboutTicks(t *testing.T) {
 func TestTheTickKeyIsAMoveInATask(t *testing.T) {
 	s := openLesson(t, 80, 24, withTask)
 	s.Press("alt+2", "e", ".")
-	s.Shows("Solved in 2 moves", "tick 1 · with the rest of tick 0")
+	s.Shows("Solved in 2 moves", "Tick 1 · with the rest of tick 0")
 
 	s = openLesson(t, 80, 24, strings.Replace(withTask, "student ", "student without=run\n# ", 1))
 	s.Press(".")

@@ -15,7 +15,7 @@ func duringAPut(t *testing.T) *screen {
 	t.Helper()
 	s := openNarrated(t, electedScript+"put x 1\nnext\nnext\nnext\n")
 	s.Resize(120, 36)
-	s.Shows("n2 has received the entry 2/5 (x=1) from n3", "Ready #5 of n2", "the loop · a model")
+	s.Shows("n2 has received the entry 2/5 (x=1) from n3", "Ready #5 of n2", "The loop · a model")
 	s.Lacks("── await", "── Process")
 	return s
 }

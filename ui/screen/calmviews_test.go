@@ -14,7 +14,7 @@ func TestTheViewReadyHasAtMost190Words(t *testing.T) {
 	s.Resize(120, 36)
 	s.Do(commitArrives...)
 	s.Press("2")
-	s.Shows("Ready #6 of n1", "commit 4→5", "saveWAL", "where n1's entries are", "▏ ")
+	s.Shows("Ready #6 of n1", "commit 4→5", "saveWAL", "Where n1's entries are", "▏ ")
 	withoutVersion := strings.Replace(s.M.View(), "raft 3.5", "", 1)
 	if words := regexp.MustCompile(`[A-Za-z]{2,}`).FindAllString(withoutVersion, -1); len(words) > 190 {
 		t.Errorf("the view has %d words:\n%s", len(words), s.M.View())

@@ -9,6 +9,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/ringlayout"
 )
 
 // This file reads the facts of facts_test.go from the cells of a screen.
@@ -17,12 +18,17 @@ import (
 type viewReader struct {
 	*frame.Frame
 	rows []string
+	// layout and plan only say where to read.
+	layout frame.Layout
+	plan   ringlayout.Plan
 	// missing has what the present fact lacks.
 	missing []string
 }
 
 func readView(s *screen) *viewReader {
-	return &viewReader{Frame: s.M.drawn(), rows: strings.Split(s.M.View(), "\n")}
+	r := &viewReader{Frame: s.M.drawn(), rows: strings.Split(s.M.View(), "\n"), layout: s.M.Layout()}
+	r.plan, _ = ringlayout.Fit(r.layout.Ring)
+	return r
 }
 
 func (r *viewReader) tells(fact string) bool {
@@ -51,25 +57,28 @@ func (r *viewReader) box(id view.NodeID) string {
 	return r.cut(r.HitAreas[i].Rect)
 }
 
+// rowOf returns a row of a part of the ring's picture.
+func (r *viewReader) rowOf(part grid.Rect, y int) string {
+	picture := r.layout.Panes[frame.NodesPane]
+	return strings.TrimRight(r.cut(grid.Rect{X: picture.X + part.X, Y: picture.Y + part.Y + y, W: part.W, H: 1}), "\n")
+}
+
 // log returns the row of a node in the logs.
 func (r *viewReader) log(n *view.Node) string {
-	const belowTabs = 2
-	firstRow := belowTabs + slices.IndexFunc(r.rows[belowTabs:], func(row string) bool { return strings.Contains(row, " logs ") })
-	before, _, _ := strings.Cut(r.rows[firstRow], " logs ")
-	return r.cut(grid.Rect{X: grid.Width(before), Y: firstRow + 1 + slices.Index(r.View().Nodes, n), W: 200, H: 1})
+	return r.rowOf(r.plan.Logs, 1+slices.Index(r.View().Nodes, n)*r.plan.Stride)
 }
 
 // cell returns what a node has in the columns of a title. A number ends where its title does.
 func (r *viewReader) cell(title string, n *view.Node) string {
 	const widest = 7
-	pattern := regexp.MustCompile(`(?:logs |─── ).*?` + title + `\b`)
-	for y, row := range r.rows {
-		if at := pattern.FindStringIndex(row); at != nil {
-			area := grid.Rect{X: grid.Width(row[:at[1]]) - widest, Y: y + 1 + slices.Index(r.View().Nodes, n), W: widest, H: 1}
+	for table, stride := range map[grid.Rect]int{r.plan.Logs: r.plan.Stride, r.plan.Numbers: 1} {
+		titles := r.rowOf(table, 0)
+		if at := regexp.MustCompile(title + `\b`).FindStringIndex(titles); at != nil {
+			column := grid.Rect{X: table.X + grid.Width(titles[:at[1]]) - widest, Y: table.Y, W: widest}
 			if strings.HasSuffix(title, "progress") {
-				area.X, area.W = area.Right()-len(title), len("repl.>probe paused")
+				column.X, column.W = column.Right()-len(title), len("repl.>probe paused")
 			}
-			return strings.TrimRight(r.cut(area), "\n")
+			return r.rowOf(column, 1+slices.Index(r.View().Nodes, n)*stride)
 		}
 	}
 	return r.valueInLine(strings.Replace(title, "'s progress", "(?:'s progress| sees)", 1), n)
@@ -174,7 +183,7 @@ var factReaders = map[string]func(r *viewReader){
 		}
 	},
 	"five fields of the Ready": func(r *viewReader) {
-		r.want(r.all(), `Ready.* of n\d.*\n +HardState .*\n(.*\n)? +Entries .*\n(.*\n)? +Messages .*\n(.*\n)? +CommittedEntries .*\n(.*\n)? +Snapshot `)
+		r.want(r.all(), `Ready.* of n\d.*\n│ +HardState .*\n(.*\n)?│ +Entries .*\n(.*\n)?│ +Messages .*\n(.*\n)?│ +CommittedEntries .*\n(.*\n)?│ +Snapshot `)
 	},
 	"count of the messages in flight": func(r *viewReader) {
 		if count := len(r.View().Messages); count > 0 {
@@ -186,9 +195,9 @@ var factReaders = map[string]func(r *viewReader){
 			switch {
 			case n.Role == view.Leader, !n.Config.IsVoter(n.ID):
 			case n.ElectionElapsed == 0:
-				r.want(r.box(n.ID), `timer ▁▁▁`)
+				r.want(r.box(n.ID), `(?s)timer[^▰]*▱▱▱`)
 			default:
-				r.want(r.box(n.ID), `timer [█-▏]`)
+				r.want(r.box(n.ID), `(?s)timer.*▰`)
 			}
 		})
 	},
@@ -199,7 +208,7 @@ var factReaders = map[string]func(r *viewReader){
 			}
 		})
 	},
-	"kv beside the logs": func(r *viewReader) { r.want(r.all(), ` logs .* kv\b`) },
+	"kv beside the logs": func(r *viewReader) { r.want(r.rowOf(r.plan.Logs, 0), ` kv\b`) },
 	"stores": func(r *viewReader) {
 		for key, value := range r.leader().KV.All {
 			r.want(r.log(r.leader())+r.all(), `▌ +%[1]s=%[2]s|kv  .*%[3]v[ n\d]*: %[1]s=%[2]s`, key, value, r.leader().ID)
@@ -216,10 +225,10 @@ var factReaders = map[string]func(r *viewReader){
 	},
 	"heartbeat timer of each leader": func(r *viewReader) {
 		for _, id := range r.View().Leaders() {
-			r.want(r.box(id), `(?s)beat\b.*\b%d of %d`, r.View().Node(id).HeartbeatElapsed, r.Settings.Heartbeat)
+			r.want(r.box(id), `(?s)(beat|Hb)\b.*\b%d of %d`, r.View().Node(id).HeartbeatElapsed, r.Settings.Heartbeat)
 		}
 	},
-	"step in the header": func(r *viewReader) { r.want(r.rows[0], `  step %d `, r.At) },
+	"step in the header": func(r *viewReader) { r.want(r.rows[r.layout.Header.Y], ` step %d `, r.At) },
 	"cause in the title": func(r *viewReader) { r.want(r.title(), `%v from %v`, r.lastDelivery().Type, r.lastDelivery().From) },
 	"cause in the list": func(r *viewReader) {
 		m := r.lastDelivery()
@@ -291,7 +300,7 @@ var factReaders = map[string]func(r *viewReader){
 	"conflict":                        func(r *viewReader) { r.want(r.log(r.View().Node(1)), `\](✗| ?conflict)`) },
 	"who is cut off":                  func(r *viewReader) { r.want(r.all(), `cut off`) },
 	"stages that ran, and those that did not": func(r *viewReader) {
-		r.want(r.all(), `✓ save-wal +(✓ )?append-storage +✗ send +(✗ )?advance|(?s)✓ +saveWAL.*✗ +send`)
+		r.want(r.all(), `✓ save-wal[ ─]+(✓ )?append-storage[ ─]+✗ send[ ─]+(✗ )?advance|(?s)✓ +saveWAL.*✗ +send`)
 	},
 	"for whom n4 is a voter": func(r *viewReader) {
 		name := func(isVoter bool) string {

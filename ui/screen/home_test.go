@@ -332,7 +332,7 @@ func TestTheStoryHasItsRowsToItself(t *testing.T) {
 	p.Shows("n3 is down")
 	for _, k := range []string{" ", "P", " "} {
 		p.Press(k)
-		p.Shows(" ▏ n")
+		p.Shows("│ n")
 		p.Lacks("  next")
 	}
 }

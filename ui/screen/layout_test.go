@@ -86,7 +86,7 @@ func TestTheKeyOfViewTwoSwitchesBetweenTheTableAndTheLoop(t *testing.T) {
 	s.Press("2")
 	s.Shows("   CommittedEntries –", "   Snapshot         –")
 	s.Click("2 the loop")
-	s.Shows("saveWAL(rd)", "where n3's entries are", "2 shows the table")
+	s.Shows("saveWAL(rd)", "Where n3's entries are", "2 shows the table")
 	s.Press("2")
 	s.Shows("2 the loop")
 	s.Press("M")
@@ -113,7 +113,7 @@ func TestATimerCountsUpwardsEverywhere(t *testing.T) {
 	s.Shows("─ 1 of 16 ┃")
 	s.Resize(120, 35)
 	s.Press("1", ".")
-	s.Shows("── timers · ", "election 2 of 16")
+	s.Shows("── Timers · ", "election 2 of 16")
 }
 
 func TestTheTimersBesideTheReadySayWhatATickHasDone(t *testing.T) {
@@ -123,7 +123,7 @@ func TestTheTimersBesideTheReadySayWhatATickHasDone(t *testing.T) {
 		for s.M.view().Leader() == 0 {
 			s.Press(".")
 		}
-		s.Shows("── timers · ", "timeout→candidate→leader", "voted for n")
+		s.Shows("── Timers · ", "timeout→candidate→leader", "voted for n")
 	}
 }
 

@@ -85,7 +85,7 @@ func TestOpenKnowsAFolderOfLessonsAndAScriptWithTxt(t *testing.T) {
 		t.Errorf("the lessons are not open: %s", p.M.status.Note)
 	}
 	p.Enter("open s.raft.txt")
-	p.Shows("  step 7  ")
+	p.Shows(" step 7  ")
 }
 
 func TestALinkOpensTheSameScreenAndItsUserCanSave(t *testing.T) {
@@ -113,7 +113,7 @@ func TestOpenKnowsAScriptWhoseNameHasCapitals(t *testing.T) {
 	}
 	p := openAtHome(t, 120, 40)
 	p.Enter("open " + command.Quote(file))
-	p.Shows("  step 7  ")
+	p.Shows(" step 7  ")
 }
 
 func TestOpenDoesNotTakeTwoScriptsForLogs(t *testing.T) {

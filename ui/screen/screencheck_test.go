@@ -76,6 +76,12 @@ func checkLayout(l frame.Layout, f *frame.Frame) error {
 	if l.Ring.Nodes > 0 { // both panes are the ring
 		parts[frame.MessagesPane] = grid.Rect{}
 	}
+	if l.Status == l.Foot { // the status of a lesson covers the foot
+		l.Status = grid.Rect{}
+	}
+	if parts[frame.TimelinePane].Y == l.Header.Y { // it gets what the header leaves
+		parts[frame.TimelinePane] = grid.Rect{}
+	}
 	rects := append([]grid.Rect{l.Header, l.Tabs, l.Status, l.Keys, l.Aside, l.Remarks, l.Curl}, parts[:]...)
 	for i, r := range rects {
 		if r.Intersect(l.Screen) != r && !r.Empty() {

@@ -127,7 +127,7 @@ func TestAPauseInTheElectionKeepsTheCaptionAndTheReadyOnOneNode(t *testing.T) {
 	}
 	p.Shows("Ready #2 of n1")
 	p.Press(" ")
-	p.Shows("Ready #2 of n1", "▏ n1 ")
+	p.Shows("Ready #2 of n1", "│ n1 ")
 	p.frames(1, 1)
 }
 

@@ -101,7 +101,7 @@ func TestTheThreeSizesMix(t *testing.T) {
 		s.Shows("tick 15")
 		s.Press(".")
 		s.isAtTick(15, 123)
-		s.Shows("tick 15 · election timers", "n3 has won the election")
+		s.Shows("Tick 15 · election timers", "n3 has won the election")
 	}
 	s.Press(".", "(")
 	s.Shows("tick 16", "n3 has taken a Ready that has only heartbeats")
@@ -277,7 +277,7 @@ func TestSettledWorkIsNoNewsOfTheNextTick(t *testing.T) {
 	s.Press("U", "enter", "S", ".", "m", "r", "3", "S")
 	settled := s.M.at
 	s.Press(".")
-	s.Shows("tick 17 · election timers", "timer 0→1")
+	s.Shows("Tick 17 · election timers", "timer 0→1")
 	s.Shows("Ready #7 of n2, the last one")
 	s.Lacks("MsgApp commit")
 	s.Lacks("lost")
@@ -292,7 +292,7 @@ func TestSettledWorkIsNoNewsOfTheNextTick(t *testing.T) {
 func TestTheBoxSaysThatPendingWorkHasTheNumberOfTheTickBefore(t *testing.T) {
 	s := openToTick(t, "run 20 settled", "put x 1")
 	s.Press(".")
-	s.Shows("tick 21 · with the rest of tick 20", "commit 4→5")
+	s.Shows("Tick 21 · with the rest of tick 20", "commit 4→5")
 }
 
 func TestTheHelpRelatesTheTimersToTheFlagsOfEtcd(t *testing.T) {

@@ -282,7 +282,7 @@ func TestThePaneOffersNoFieldWithoutAReady(t *testing.T) {
 func TestAStepShowsTheExactReadyBelowItsSummary(t *testing.T) {
 	t.Parallel()
 	s := openLesson(t, 80, 24, fmt.Sprintf(lessonWithReadies, "exact"))
-	s.Shows("MsgApp → n2 n3", "the same Ready, as raft returns it", "LogTerm:2 Index:4")
+	s.Shows("MsgApp → n2 n3", "The same Ready, as raft returns it", "LogTerm:2 Index:4")
 }
 
 func TestAnOpenQuestionHidesTheExactReady(t *testing.T) {

@@ -39,7 +39,7 @@ func TestFilesAreReadWhenTheyAreShown(t *testing.T) {
 	}
 	s.Press("alt+1", "7")
 	s.checkFiles(1)
-	s.Shows("files of n1", "2/4 no-op")
+	s.Shows("Files of n1", "2/4 no-op")
 	s.Do("put x 1", "settle")
 	s.checkFiles(1)
 	s.Shows("2/5 x=1")

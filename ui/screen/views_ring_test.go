@@ -76,7 +76,7 @@ func TestWithoutNumbersThereIsNoCodeAt120x35(t *testing.T) {
 	s.Press("#") // from the row, it shows the ring with numbers
 	s.Shows("node.Advance()", "n1's progress")
 	s.Press("#")
-	s.Shows("── timers", "CommittedEntries")
+	s.Shows("── Timers", "CommittedEntries")
 	s.Lacks("node.Advance()", "n1's progress")
 }
 

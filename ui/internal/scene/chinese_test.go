@@ -18,8 +18,8 @@ import (
 // headerAndStatus returns the rows of a screen that no view draws: the header, the tabs and the status.
 func headerAndStatus(f *frame.Frame, w, h int) string {
 	rows := strings.Split(Draw(f, w, h).Render(grid.Plain()), "\n")
-	at := Layout(f, w, h).Status
-	return strings.Join(append(rows[:2:2], rows[at.Y:at.Bottom()]...), "\n")
+	l := Layout(f, w, h)
+	return strings.Join(append(rows[:1:1], rows[l.Header.Y:l.Status.Bottom()]...), "\n")
 }
 
 // chineseFrame returns the sample frame in Chinese, without the English texts of the sample.

@@ -71,7 +71,7 @@ func TestABoxSaysWhichEntriesAreNotSaved(t *testing.T) {
 	for commands, want := range map[string]string{
 		"put x 1":                 "4  5 not saved",
 		"put x 1;put y 2":         "4  5…6 not saved",
-		"put x 1;stage 3;put y 2": "index 6 not saved",
+		"put x 1;stage 3;put y 2": "6 not saved",
 		// The WAL of n3 has another entry 5.
 		"isolate 3;put x 1;ready 3;until leader == 2;settle;heal;until entry(3, 5).term == 3": "4  5 not saved",
 	} {
@@ -147,7 +147,7 @@ func TestAnItemThatALessonMarksAppears(t *testing.T) {
 func TestThePromptLeavesTheCaptionVisible(t *testing.T) {
 	f := answering(t)
 	f.Status, f.Prompt = frame.Status{Note: "the caption", Explains: true}, &frame.Prompt{}
-	column(t, usual(f), `(?s)the caption.*node.Advance\(\)[ }\n]*\n :`)
+	column(t, usual(f), `(?s)the caption.*node.Advance\(\).*╯\n :`)
 }
 
 func TestWithAsyncTheLanesTakeThePlaceOfTheLoop(t *testing.T) {
@@ -204,7 +204,7 @@ func TestTheHeaderNamesALeaderInAnotherProcess(t *testing.T) {
 			*n = view.Node{ID: 3, Remote: true, Role: view.Leader, Term: 2}
 		}
 	})
-	column(t, usual(f), "^.*leader ☆ n3")
+	column(t, usual(f), "├─ leader ☆ n3")
 }
 
 func TestAnAnswerThatOnlyTellsTheTermConfirmsNothing(t *testing.T) {

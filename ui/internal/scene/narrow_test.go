@@ -36,7 +36,7 @@ func TestMessagesWithoutALaneAreCountedAndCanBeSelected(t *testing.T) {
 	f := sending(t, 7)
 	column(t, smallest(f), "2 more in flight")
 	f.Focus = frame.MessagesPane
-	column(t, smallest(f), "━▸ in flight · 1–4 of 6")
+	column(t, smallest(f), "── In flight · 1–4 of 6")
 }
 
 func TestATallNarrowWindowHasNodesMessagesAndTheReady(t *testing.T) {

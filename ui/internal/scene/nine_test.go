@@ -46,7 +46,7 @@ func TestSmallHeaderHasLeaderAndViolations(t *testing.T) {
 	f := sampleFrame(9)
 	f.Page, f.Newest, f.Upcoming = frame.EventsPage, 1_000_000, ""
 	f.View().Violations = []*view.Violation{{Property: view.StateMachineSafety}, {Property: view.ElectionSafety}}
-	head, _, _ := strings.Cut(Draw(f, 80, 24).Render(grid.Plain()), "\n")
+	head := headerRow(f, 80)
 	for _, want := range []string{"◀ step 214", "tick 37", "✗ state-machine-safety …", "★ n2"} {
 		if !strings.Contains(head, want) {
 			t.Errorf("the header does not show %q: %q", want, head)

@@ -45,8 +45,8 @@ func TestAMessageTravelsFromItsSenderToItsReceiver(t *testing.T) {
 			way = append(way, column(t, smallest(f), "[●◁]( n3:|─)"))
 		}
 	}
-	if slices.Reverse(way); !slices.IsSorted(way) || len(slices.Compact(slices.Clone(way))) < len(way) || way[0] != 14 {
-		t.Errorf("backwards, the message is in the columns %v; want it to move in each picture, up to n1's line in column 13", way)
+	if slices.Reverse(way); !slices.IsSorted(way) || len(slices.Compact(slices.Clone(way))) < len(way) || way[0] != 15 {
+		t.Errorf("backwards, the message is in the columns %v; want it to move in each picture, up to n1's line in column 14", way)
 	}
 }
 
@@ -75,7 +75,7 @@ func rowsOfOldCause(f *frame.Frame) int {
 // TestThePictureKeepsItsPlaces draws each step of runs with delays and losses. Each message can be selected or is counted. It
 // scrolls upwards, unless the cause of the Ready returns above it. The parts of the Ready keep their rows.
 func TestThePictureKeepsItsPlaces(t *testing.T) {
-	takesARow := regexp.MustCompile(`\n   SoftState |\n   Messages .*\n {20}\S`)
+	takesARow := regexp.MustCompile(`\n│   SoftState |\n│   Messages .*\n│ {20}\S`)
 	for seed := range 3 {
 		f := frametest.Of(t, frame.ClusterPage, fmt.Sprintf("cluster seed=%d nodes=%d heartbeat=4", seed, 2+seed), "link all delay=0..1 loss=10%",
 			"until leader != 0", "put x 1", "run 6", "isolate 1", "run 6")
@@ -84,7 +84,7 @@ func TestThePictureKeepsItsPlaces(t *testing.T) {
 			screen := smallest(f)
 			for i, part := range []string{"HardState", "Entries", "Messages", "CommittedEntries", "Snapshot"} {
 				// Only a SoftState, or a further line of the messages, can take the row of an empty part.
-				if !strings.HasPrefix(strings.Split(screen, "\n")[16+i], "   "+part) && (i < 3 || !takesARow.MatchString(screen)) {
+				if !strings.HasPrefix(strings.Split(screen, "\n")[16+i], "│   "+part) && (i < 3 || !takesARow.MatchString(screen)) {
 					t.Fatalf("%s has moved:\n%s", part, screen)
 				}
 			}
@@ -157,7 +157,7 @@ func TestAcknowledgementsCountWhenTheLeaderHasThem(t *testing.T) {
 func TestEveryNodeShowsItsTimer(t *testing.T) {
 	for nodes := 1; nodes <= view.MaxNodes; nodes++ {
 		screen := smallest(frametest.Of(t, frame.ClusterPage, fmt.Sprintf("cluster nodes=%d", nodes), "settle", "tick all"))
-		if timers := regexp.MustCompile(`(election|timer) +━+─`).FindAllString(screen, -1); len(timers) != nodes {
+		if timers := regexp.MustCompile(`(election|timer) +▰+▱`).FindAllString(screen, -1); len(timers) != nodes {
 			t.Errorf("%d of %d timers are shown:\n%s", len(timers), nodes, screen)
 		}
 	}
@@ -232,9 +232,9 @@ func TestACrashLeavesWhatWasAppliedInTheLog(t *testing.T) {
 
 func TestHiddenKeysAndOperationsHaveAMark(t *testing.T) {
 	for keys, pattern := range map[string]string{
-		"abc":        "(?s)stores ─.*operations ─",
+		"abc":        "(?s)Stores ─.*Operations ─",
 		"abcdefghij": "(?s)stores ↑ more ─.*operations ↑ more ─",
-		"jihgfedcba": "stores ↓ more ─",
+		"jihgfedcba": "Stores ↓ more ─",
 	} {
 		var lines []string
 		for _, key := range keys {

@@ -60,7 +60,7 @@ func TestAStepLooksTheSameWhetherItIsTheNewestOrNot(t *testing.T) {
 		g.Newest, g.Skims = newest, skims
 		showStep(&g, step)
 		l := Layout(&g, 120, 35)
-		return Draw(&g, 120, 35).Rows(l.Tabs.Bottom(), l.Status.Y).Render(grid.Plain())
+		return Draw(&g, 120, 35).Rows(l.Tabs.Bottom(), l.Header.Y).Render(grid.Plain())
 	}
 	for step := 1; step < f.Newest; step += 2 {
 		f.Ring = step%4 == 1

@@ -41,12 +41,28 @@ func drawBars(f *frame.Frame, c grid.Canvas, l *frame.Layout) {
 	default:
 		header(f, inBorder(row, l), l, titles(f, l.Screen.W))
 	}
-	if hasTimeline && !c.Sub(l.Panes[frame.TimelinePane]).IsBlank() {
-		l.Panes[frame.TimelinePane] = grid.Rect{}
+	if hasTimeline {
+		l.Panes[frame.TimelinePane] = findBlankMiddle(c, l.Panes[frame.TimelinePane])
 	}
 	if len(f.Breakpoints) > 0 && l.Panes[frame.TimelinePane].Empty() { // the timeline would name them
 		row.Text(0, 0, paint.Accent, frame.BreakSign)
 	}
+}
+
+// findBlankMiddle returns the part of a row that has no text, and none beside it. It is empty if that is too short for a timeline.
+func findBlankMiddle(c grid.Canvas, row grid.Rect) grid.Rect {
+	const least, margin = 14, 2
+	isBlank := func(x, w int) bool { return c.Sub(grid.Rect{X: x, Y: row.Y, W: w, H: 1}).IsBlank() }
+	for row.W >= least && !isBlank(row.X-margin, least) {
+		row.X, row.W = row.X+1, row.W-1
+	}
+	for row.W >= least && !isBlank(row.X, row.W+1) {
+		row.W--
+	}
+	if row.W < least {
+		return grid.Rect{}
+	}
+	return row
 }
 
 // inBorder returns the part of a row that leaves a piece of the border at each end.

@@ -25,7 +25,7 @@ var (
 )
 
 // ringNoTitle matches the rest of a row of titles: the heading, the sign for more nodes, lines, and the indexes of the logs.
-var ringNoTitle = regexp.MustCompile(`^(?:logs|[\d…↓─-]+)$`)
+var ringNoTitle = regexp.MustCompile(`^(?:Logs|[\d…↓─-]+)$`)
 
 // titleFaults names each column that hasTrueNumbers does not read. Its numbers could be wrong.
 func (p ringPicture) titleFaults() (all []string) {
@@ -46,10 +46,10 @@ func findUnreadTitles(row string, isRead *regexp.Regexp) []string {
 
 func TestAColumnOfTheRingThatNoJudgeReadsIsFound(t *testing.T) {
 	for row, want := range map[string]string{
-		" logs  1-7   8   kv    vote commit applied  n2's progress match  next": "",
+		" Logs  1-7   8   kv    vote commit applied  n2's progress match  next": "",
 		"───  vote commit  n2: match  next active ────":                         "active",
 		" … ↓  1-7   8   kv  last  commit":                                      "last",
-		" logs  8   commits":                                                    "s",
+		" Logs  8   commits":                                                    "s",
 	} {
 		if got := strings.Join(findUnreadTitles(row, ringNumberTitle), " "); got != want {
 			t.Errorf("%q has the unread titles %q, want %q", row, got, want)
@@ -194,17 +194,10 @@ func (p ringPicture) hadValue(id, member view.NodeID, name, text string) bool {
 	return false
 }
 
-// eighths has the cells of a bar, by their filling.
-var eighths = []rune("▁▏▎▍▌▋▊▉█")
-
-// hasTrueLevelTimer checks the count in a box, or that its bar is filled as far as its time has passed.
+// hasTrueLevelTimer checks the count in a box, or that its meter is filled as far as its time has passed.
 func (p ringPicture) hasTrueLevelTimer(n *view.Node, text string) bool {
-	full, all := 0, 0
-	for _, r := range text {
-		if i := slices.Index(eighths, r); i >= 0 {
-			full, all = full+i, all+len(eighths)-1
-		}
-	}
+	full := strings.Count(text, "▰")
+	all := full + strings.Count(text, "▱")
 	switch {
 	case ringTimeout.MatchString(text):
 		return p.f.Tick != nil && p.hasTimedOut(n, text)

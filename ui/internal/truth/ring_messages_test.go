@@ -17,7 +17,7 @@ import (
 // This file reads the messages and the clients of the ring.
 
 var (
-	ringCount = regexp.MustCompile(`^.. (\d+) in flight.*?(?: (?:(\d+) more)?(?:, )?(?:(\d+) (?:routine|heartbeats and repeats|heartbeat or repeat))? ──)?$`)
+	ringCount = regexp.MustCompile(`^.. (?:Network · )?(\d+) in flight.*?(?: (?:(\d+) more)?(?:, )?(?:(\d+) (?:routine|heartbeats and repeats|heartbeat or repeat))? ──)?$`)
 	ringWave  = regexp.MustCompile(`^.(` + ringNodes + `) → (` + ringNodes + `) +(?:Msg)?(\w+…?) ?(.*?) ?(?:· (arrived|lost|dropped|in (\d+) ticks?)(?: in tick \d+)?)? *$`)
 )
 

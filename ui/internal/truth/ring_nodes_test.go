@@ -27,17 +27,11 @@ func readRing(m *moment, p *panePicture) ringPicture {
 	spec := ringview.Spec(p.f)
 	spec.W, spec.H = len(p.rows[0]), len(p.rows)
 	plan, _ := ringlayout.Fit(spec)
-	picture := ringPicture{m, p, plan}
-	list := &picture.plan.List // lines of values and a joint quorum move it down, and a full list takes the row of the quorum
-	above := plan.Commit.H + plan.Quorum.H
-	list.Y, list.H = list.Y-above, list.H+above
-	for y := range list.H {
-		if ringCount.MatchString(picture.row(*list, y)) {
-			list.Y, list.H = list.Y+y, list.H-y
-			break
-		}
+	plan.Area = plan.Origin
+	for i := range plan.Boxes {
+		plan.Boxes[i].X, plan.Boxes[i].Y = plan.Boxes[i].X+plan.Origin.X, plan.Boxes[i].Y+plan.Origin.Y
 	}
-	return picture
+	return ringPicture{m, p, plan}
 }
 
 // faults returns all that is false, missing or covered in the picture.

@@ -47,6 +47,7 @@ func speakRing(m *moment) {
 	for i, screen := range ringScreens {
 		f := m.ringFrame((m.at+i)%4 == 0)
 		f.Pinned, f.Level = m.at%5 == 0, ringLevels[(m.at/4+i)%len(ringLevels)]
+		f.HasFrames = m.at%3 > 0
 		room := scene.Layout(f, screen.w, screen.h).Panes[frame.NodesPane]
 		if isWidest := i == len(ringScreens)-1; isWidest && m.at%2 == 0 { // a lesson on the progress has a further column
 			f.LessonDetail = walkthrough.OwnLesson("en", "replication").Steps[1].Looks.Detail
@@ -70,7 +71,7 @@ func ringChecks() checks {
 		})
 	}
 	readInPicture := wording("idle links not drawn", "some messages not drawn", "not all drawn", "term %d", "removed from the cluster", "removed", "cut off", "no quorum", "leaving", "no member", "pinned", ", ",
-		"logs", "conflict", "conflict from %d", "snapshot", "timer", "term", "vote", "commit", "applied",
+		"logs", "stores", "network", "%s timer", "conflict", "conflict from %d", "snapshot", "timer", "term", "vote", "commit", "applied",
 		"filled", "known as committed", "its node knows of the commit", ": term %d, index %d", ": term/index", "not final", "final",
 		"committed up to %d", "Committed up to %d. %s",
 		"The log is committed up to index %d. %s", "%s do not know that.",
@@ -80,8 +81,8 @@ func ringChecks() checks {
 		"%s paused", "numbers", "simpler", "beat", "%v of %d", "%v of new %d", "timed out", "timed out, new %d", "new: %d", "new timeout %d", "chk", "stale", "none", "%s waits", "%v's progress", "%v sees", "%v's %s", "not saved", "%s not saved", "index %s not saved", "missing", "save", "update", "joint, new voters %s",
 		"on %v: ", "voters %s", "learners %s", "old voters %s, new %s")
 	linkFaults := linkFaultChecks()
-	delete(linkFaults, "network") // only the view of the messages has these texts
-	delete(linkFaults, "all others")
+	delete(linkFaults, "network")
+	delete(linkFaults, "all others") // only the view of the messages has these texts
 	delete(linkFaults, "✗  the link loses all messages")
 	delete(linkFaults, "partition %s")
 	return checks{

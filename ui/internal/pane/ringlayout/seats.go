@@ -45,7 +45,7 @@ type boxSize struct{ w, h, nodes, ringW, ringH int }
 // boxSizes has the largest size first. The last one fits in each ring.
 var boxSizes = []boxSize{
 	{w: 13, h: 3, nodes: 7, ringW: 60, ringH: 17},
-	{w: 11, h: 3, nodes: 5, ringW: 34, ringH: 10},
+	{w: 11, h: 3, nodes: 5, ringW: 34, ringH: 9},
 	{w: 9, h: 3, nodes: 5, ringW: 33, ringH: 10},
 	{w: 9, h: 3, nodes: 7, ringW: 44, ringH: 14},
 	{w: 9, h: 3, nodes: 9, ringW: 50, ringH: 21},

@@ -107,7 +107,7 @@ func (s Spec) CountLines(rows int) int {
 }
 
 func (s Spec) hasQuorumBelowRing(cluster grid.Rect) bool {
-	const leastWidth, leastHeight, perCorner = 46, 14, 3
+	const leastWidth, leastHeight, perCorner = 52, 14, 3
 	return s.HasFrames && cluster.W >= leastWidth && cluster.H >= leastHeight+perCorner*max(s.Nodes-3, 0)
 }
 

@@ -126,7 +126,7 @@ func TestTheKeyOpensTheFunctionThatTheLineCalls(t *testing.T) {
 		{1, script(led, "put x 1"), []string{"── propose  http.go", "into etcd", `✓ .*node.Propose\(`, `╌ case outcome := <-r.done`}},
 		{1, script(led, "put x 1", "stage 1"), []string{"── readyLoop", `into etcd.*\n +\d+ +// - Append before`, `▶ must\(storage.Append`}},
 		{1, script(led, "tick 1"), []string{"// readyLoop gives raft its ticks", `✓ node.Tick`}},
-		{1, []string{"cluster raft=3.7 async=true", takeReady}, []string{`── the Ready loop.*\n +With AsyncStorageWrites`}},
+		{1, []string{"cluster raft=3.7 async=true", takeReady}, []string{`── The Ready loop.*\n +With AsyncStorageWrites`}},
 	} {
 		f := frameOf(t, tt.node, tt.lines...)
 		f.RealSource = true

@@ -186,7 +186,6 @@ func TestAFoldOfSeveralTermsHasTheColourOfNone(t *testing.T) {
 	}
 }
 
-
 func TestTheGapBeforeACompactionHasAColumn(t *testing.T) {
 	f := ledByN1(t, "nodes=3 catchup=1", "put a 1; put b 2; settle; isolate 3; put c 3; put d 4; put e 5; settle; snapshot 1; snapshot 2; settle")
 	got := draw(f, 120, 15).Render(grid.Plain())

@@ -48,7 +48,7 @@ func (p *picture) disagreementNotes() (notes []paint.Piece) {
 	if p.isToldByText() || p.HasOpenQuestion {
 		return nil
 	}
-	const marginAndCutSign = 3
+	const marginAndCutSign = 2
 	for _, d := range p.members.Disagreements() {
 		notes = append(notes, paint.In(paint.Warn, d.Format(p.Frame, p.formatNodes, p.plan.List.W-marginAndCutSign)))
 	}

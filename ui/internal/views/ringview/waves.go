@@ -204,6 +204,9 @@ func (p *picture) drawWave(c grid.Canvas, x int, w wave) {
 	least := c.Text(1, 0, style, p.formatRoute(w)) + 1
 	x = max(x, least)
 	room := c.W() - x - grid.Width(kind.Text+fate.Text)
+	if lack := min(measureLeastDetail(w.Message)-room, x-least); lack > 0 { // the name or the hint comes before the alignment
+		x, room = x-lack, room+lack
+	}
 	if room < 0 || details != nil && room < measureLeastDetail(w.Message) {
 		kind.Text = strings.TrimPrefix(kind.Text, "Msg")
 		x = max(min(x, c.W()-grid.Width(kind.Text+fate.Text)), least)
