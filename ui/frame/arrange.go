@@ -261,7 +261,7 @@ const (
 	storeKeys       = 18 // the width for the keys
 	storeColumn     = 12 // the width for the values of one node
 	operationsWidth = 84
-	lowStores       = 5 // the height of the stores in a view with fewer rows than lowPage
+	lowStores       = 6 // the height of the stores in a view with fewer rows than lowPage
 	lowPage         = 16
 )
 

@@ -43,7 +43,7 @@ func (s *Screen) lessonReadyRows(height int) (fields, stages int) {
 		return clamp(height-1-minRingHeight, usualParts, partRows), 0
 	case s.NeedsReady:
 		return usualParts, stagesRow
-	case spare >= usualParts:
+	case spare >= usualParts+rowIf(s.hasFrames() && !s.Presented): // a reader has the arrows first
 		return usualParts, 0
 	}
 	return 0, 0
@@ -52,7 +52,7 @@ func (s *Screen) lessonReadyRows(height int) (fields, stages int) {
 // hasStagesBelowRing reports whether a view of that height has the stages for a page that needs them. A task does without them
 // to keep its ring. A marked stage must be visible, even if the row of boxes then replaces the ring.
 func (s *Screen) hasStagesBelowRing(height int) bool {
-	keepsRing := height >= s.leastRing()+1+usualParts+stagesRow
+	keepsRing := height >= s.leastRing()+s.statusRows(1)+usualParts+stagesRow
 	return s.Slide.NeedsStages && s.hasRing() && (keepsRing || s.NamesStages)
 }
 

@@ -47,11 +47,11 @@ func openList(t *testing.T, width int) *screentest.Driver[*screen.Model] {
 func TestTheListShowsTheNameAndTheNeedsOfEachLesson(t *testing.T) {
 	s := openList(t, 80)
 	for _, l := range inOrderOfStudy(walkthrough.Own("en")) {
-		want := regexp.QuoteMeta(l.Title) + ` +` + l.Name + ` +║(?s:.*) minutes`
+		want := regexp.QuoteMeta(l.Title) + ` +` + l.Name + ` +│(?s:.*) minutes`
 		if len(l.Needs) > 0 {
-			want += ` · needs ` + strings.Join(l.Needs, `,[^║]*(?:║.*\n.*║)? +`) + ` +║`
+			want += ` · needs ` + strings.Join(l.Needs, `,[^│]*(?:│.*\n.*│)? +`) + ` +│`
 		}
-		if !regexp.MustCompile(`▸ +` + want).MatchString(s.M.View()) {
+		if !regexp.MustCompile(`▸ +○ ` + want).MatchString(s.M.View()) {
 			t.Fatalf("the list lacks the name or the needs of %s:\n%s", l.Name, s.M.View())
 		}
 		s.Press("down")

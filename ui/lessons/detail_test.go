@@ -79,13 +79,13 @@ func TestTheNextLessonStaysInItsGroup(t *testing.T) {
 	s.Send(func() { s.lesson().walkTo(s.M, lessonstate.Position{Step: len(last.Steps)}) })
 	s.Shows("the last lesson of the group “The basics”", "space all lessons")
 	s.Press(" ")
-	s.Shows("The protocol", "▸      Two sides of a partition")
+	s.Shows("The protocol", "▸    ○ Two sides of a partition")
 	s.Press("up")
 	s.Shows("▸    ✓ Replication and commit")
 	s.Click("The protocol")
 	s.Shows("▸    ✓ Replication and commit")
 	s.Wheel(tea.MouseButtonWheelDown, 1)
-	s.Shows("▸      Two sides of a partition")
+	s.Shows("▸    ○ Two sides of a partition")
 	s.Wheel(tea.MouseButtonWheelUp, 1)
 	s.Shows("▸    ✓ Replication and commit")
 }
@@ -98,5 +98,8 @@ func TestAStepCanAskForTheRingOrTheRow(t *testing.T) {
 	s.Shows("Cluster", "vote for me?")
 	s.Lacks("Ready", "1/3")
 	s.Send(func() { s.lesson().walkTo(s.M, lessonstate.Position{Step: 1, Ran: true}) })
-	s.Shows("1 cluster")
+	s.Shows("election ▱", "vote n1")
+	if s.M.Layout().Ring.Nodes > 0 {
+		s.failf("want the row of boxes")
+	}
 }

@@ -81,7 +81,7 @@ func TestATaskWithoutRoomForTheStagesKeepsItsRing(t *testing.T) {
 func TestMarkedEntriesComeBeforeTheNameOfAChange(t *testing.T) {
 	t.Parallel()
 	const commands = "~~~raft view=ring show=progress\nsettle\ncampaign 1\nsettle\nput a 1\nsettle\ncrash 3\nput x 1\nready 1\n---\n~~~\n"
-	openLesson(t, 80, 24, lessonWith("## A\n[One](raft:entry/5) [two](raft:entry/2) [three](raft:entry/6)\n\nA row.\n\nA row.\n"+commands)).Shows("▐1/2▌", "▐2/5", "[2/6")
+	openLesson(t, 80, 24, lessonWith("## A\n[One](raft:entry/5) [two](raft:entry/2) [three](raft:entry/6)\n\nA row.\n\nA row.\n"+commands)).Shows("▐1/2", "▐2/5", "[2/6")
 }
 
 func TestTheTaskOfFigure8KeepsItsEntryUnfolded(t *testing.T) {

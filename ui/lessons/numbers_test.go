@@ -18,7 +18,7 @@ func TestALessonHasNumbersOnlyIfItsStepOrItsReaderAsks(t *testing.T) {
 	walkTo(1)
 	s.Shows("n1's progress", "5→6")
 	walkTo(0)
-	s.Shows("timer ▱")
+	s.Shows("election timer", "▱▱")
 	s.Lacks("n1's progress", "# numbers")
 	s.Press("#")
 	s.Shows("n1's progress")

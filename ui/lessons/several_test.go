@@ -133,7 +133,7 @@ func checkBoxes(s *lessonScreen, step int, q *walkthrough.Question) {
 	if strings.Count(shown, "[x]")+strings.Count(shown, "[ ]") != len(q.Options) || s.M.Layout().Ring.Nodes == 0 {
 		s.failf("step %d lacks a box or the ring", step+1)
 	}
-	_, ready, _ := strings.Cut(shown, "\n── Ready")
+	_, ready, _ := strings.Cut(shown, "\n├── Ready")
 	for _, option := range right.Options() {
 		if name := strings.TrimPrefix(textOf(q.Options[option].Text), "Msg"); itemName.MatchString(textOf(q.Options[option].Text)) && !strings.Contains(ready, name) {
 			s.failf("step %d: the Ready lacks %s", step+1, name)

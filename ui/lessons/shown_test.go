@@ -24,6 +24,9 @@ var pictureFact = regexp.MustCompile(strings.Join([]string{
 	`\b\d+/\d+|\b[a-z]+=\w+|Msg[A-Z]\w+|Ready #\d+`, fieldName, stageName, `\b\w+\(`,
 }, "|"))
 
+// shortTerm matches a term in the timeline that has no room for the word.
+var shortTerm = regexp.MustCompile(`[ ━●★✗](\d+)[━●★✗]`)
+
 // factsOfPicture returns the facts that a screen has outside the lesson's text and the keys.
 func factsOfPicture(s *lessonScreen) []string {
 	l := s.M.Layout()
@@ -35,6 +38,7 @@ func factsOfPicture(s *lessonScreen) []string {
 		picture.WriteString(row + "\n")
 	}
 	text := strings.ReplaceAll(picture.String(), "── Tick ", "── tick ")
+	text = shortTerm.ReplaceAllString(text, " term $1 ")
 	return slices.Compact(slices.Sorted(slices.Values(pictureFact.FindAllString(text, -1))))
 }
 

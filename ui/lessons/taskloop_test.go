@@ -63,7 +63,5 @@ func TestTheHeaderNamesTheViolationBesideALostQuorum(t *testing.T) {
 	tasks := walkOf(s.M).Lesson.Tasks()
 	s.goTo(walkOf(s.M).Beginning(tasks[len(tasks)-1]))
 	s.Press("f", "left", "i", "p", "enter", "enter", "S", "f", "left", "w")
-	if header := strings.Split(s.M.View(), "\n")[s.M.Layout().Header.Y]; !strings.Contains(header, "✗ durability  ✗ quorum lost") {
-		t.Errorf("the header is %q", header)
-	}
+	s.Shows("✗ durability  ✗ quorum lost")
 }

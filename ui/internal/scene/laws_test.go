@@ -103,7 +103,8 @@ func TestTheHeaderHasTheWarningThenTheSettingsThenTheSeed(t *testing.T) {
 		{"", "settle", 120, " lab · seed 1 · raft 3.5 "},
 		{"prevote=true checkquorum=true", "settle", 80, " seed 1 · prevote checkquorum "},
 		{many, "settle", 80, " seed 1 · 5 settings "},
-		{many, "settle", 160, " seed 1 · raft 3.5 · prevote checkquorum "},
+		{many, "settle", 160, " seed 1 · prevote checkquorum snapshot=3 catchup=2 inflight=3"},
+		{many, "settle", 170, " seed 1 · raft 3.5 · prevote checkquorum "},
 		{many, "stall 1 5", 80, "! n1 is stalled"},
 		{many + " nodes=2", "cut 2->1", 80, "✗ quorum lost"},
 	} {

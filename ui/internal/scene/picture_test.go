@@ -84,7 +84,7 @@ func TestThePictureKeepsItsPlaces(t *testing.T) {
 			screen := smallest(f)
 			for i, part := range []string{"HardState", "Entries", "Messages", "CommittedEntries", "Snapshot"} {
 				// Only a SoftState, or a further line of the messages, can take the row of an empty part.
-				if !strings.HasPrefix(strings.Split(screen, "\n")[16+i], "│   "+part) && (i < 3 || !takesARow.MatchString(screen)) {
+				if !strings.HasPrefix(strings.Split(screen, "\n")[17+i], "│   "+part) && (i < 3 || !takesARow.MatchString(screen)) {
 					t.Fatalf("%s has moved:\n%s", part, screen)
 				}
 			}

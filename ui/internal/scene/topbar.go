@@ -88,7 +88,8 @@ func drawTopBar(f *frame.Frame, c grid.Canvas, l *frame.Layout) (isDescribed boo
 	if c.W() < wideTabs {
 		width, gap = width-len(labels), 1
 	}
-	description := titles(f, c.W())[0]
+	all := titles(f, c.W())
+	description := all[0]
 	if f.InClass && f.Lesson == nil && l.HasFrames {
 		x, isDescribed = paint.Write(c, x, 0, c.W(), description...)+gap+1, true
 	} else if len(name)+width < c.W() && l.HasFrames {
@@ -98,6 +99,9 @@ func drawTopBar(f *frame.Frame, c grid.Canvas, l *frame.Layout) (isDescribed boo
 	if x+width-gap <= c.W() {
 		active = drawTabs(f, c, x, gap, labels)
 		x += width
+	}
+	if len(nameSettings(f)) > 0 && len(all) > 1 && x+paint.Width(description) >= c.W() { // it lacks only the usual version of raft
+		description = all[1]
 	}
 	isInHeader := !l.HasFrames || l.Header.Y < l.Tabs.Y && !l.Header.Empty()
 	switch offer := ringview.Switch(f); {

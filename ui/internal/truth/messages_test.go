@@ -131,7 +131,7 @@ func messageListChecks() checks {
 		}),
 		"%s waits":                      fact(func(s *statement) bool { return s.namesOldestRequest(0) }),
 		"%s and %d more wait":           fact(func(s *statement) bool { return s.namesOldestRequest(s.int(1)) }),
-		"%s %s; its client still waits": fact(func(s *statement) bool { return s.namesOldestRequest(0) }),
+		"%s %s; its client waits": fact(func(s *statement) bool { return s.namesOldestRequest(0) }),
 		" has waited since step %d (request %d)": fact(func(s *statement) bool {
 			r, step := s.waitingRequest(s.number(1))
 			return r != nil && !r.NoWait && step == s.int(0)

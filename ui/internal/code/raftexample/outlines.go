@@ -133,7 +133,7 @@ var (
 		{"fill", "", "fill raftStorage with both"},
 	}
 	publishChanges = []OutlineLine{
-		{"new", "", "entriesToApply: new ones only"},
+		{"new", "", "entriesToApply: new ones"},
 		{"change", "ConfChange: ApplyConfChange", ""},
 		{"peer", "", "  AddPeer or RemovePeer"},
 		{"removed", "", "  own removal: stop"},

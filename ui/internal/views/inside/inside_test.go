@@ -125,7 +125,7 @@ func TestEachPartThatArticlesDescribeHasAStep(t *testing.T) {
 			see(applied, "✓ wal.Save", "✓ raftStorage.Append", "✓ transport.Send", "» publishEntries", "▶ node.Advance"),
 		},
 		"entriesToApply, publishEntries": {
-			see(applied, "entriesToApply: new ones only", "» send all puts on commitC"),
+			see(applied, "entriesToApply: new ones", "» send all puts on commitC"),
 			see([]string{"remove 3", "until node(1).applied == 5"}, "✓ ConfChange: ApplyConfChange", "» AddPeer or RemovePeer", "confState n1 n2 │"),
 			see([]string{"remove 1", "until !node(1).up within 40"}, "» own removal: stop"),
 		},

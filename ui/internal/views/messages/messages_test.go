@@ -80,7 +80,7 @@ func TestWaitingRequestsAreNamed(t *testing.T) {
 func TestAClientWaitsAlthoughItsPutIsOverwritten(t *testing.T) {
 	f := frametest.Of(t, frame.ClusterPage, "cluster seed=1", "until leader == 3", "settle", "isolate 3", "put y 2 via 3", "until len(leaders) == 2",
 		"put x 1 via 1", "settle", "heal", "run 5")
-	if got := drawn(f, 80, 24).Render(grid.Plain()); !strings.Contains(got, "put y=2 via n3 is overwritten; its client still waits") {
+	if got := drawn(f, 80, 24).Render(grid.Plain()); !strings.Contains(got, "put y=2 via n3 is overwritten; its client waits") {
 		t.Errorf("the pane does not say that the put is overwritten:\n%s", got)
 	}
 }

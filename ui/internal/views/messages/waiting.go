@@ -20,7 +20,7 @@ func waiting(f *frame.Frame, room int) []paint.Piece {
 	case others > 0:
 		text = f.F("%s and %d more wait", text, others)
 	case lost != nil:
-		text = grid.Fit(room-grid.Width(" · "), f.F("%s %s; its client still waits", text, lost), text+" "+f.Say(lost), f.F("%s waits", text))
+		text = grid.Fit(room-grid.Width(" · "), f.F("%s %s; its client waits", text, lost), text+" "+f.Say(lost), f.F("%s waits", text))
 	default:
 		text = f.F("%s waits", text)
 	}

@@ -223,7 +223,7 @@ func (p *pane) role(s paint.State, room int) string {
 		return s.Glyph + " " + word
 	}
 	words := s.Words(p.f.Language)
-	if p.n.Learner && p.n.Role == view.Leader { // the word alone would hide that it leads
+	if p.n.Role == view.Leader && (p.n.Learner || p.slim()) { // the word alone would hide that it leads
 		return s.Glyph
 	}
 	if short := words[len(words)-1]; grid.Width(short) <= room || p.narrowest >= minTermWidth {

@@ -186,7 +186,7 @@ func placeOf(t *testing.T, f *frame.Frame, to view.NodeID) grid.Rect {
 func TestAMessageLeavesFromItsSenderAndMovesAlongItsLink(t *testing.T) {
 	f := ledByN1(t, "nodes=3", "campaign 3; until len(messages) > 0")
 	var columns []int
-	for _, f.Motion = range []float64{0.9, 0.3, 0} {
+	for _, f.Motion = range []float64{0.9, 0.1, 0} {
 		columns = append(columns, placeOf(t, f, 2).X)
 	}
 	const sendersEdge = 18
