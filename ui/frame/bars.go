@@ -1,6 +1,9 @@
 package frame
 
-import "raftviz/ui/grid"
+import (
+	"raftviz/cluster/view"
+	"raftviz/ui/grid"
+)
 
 // This file chooses the rows above and below a view.
 
@@ -45,12 +48,13 @@ func (s *Screen) bars() bars {
 }
 
 // framedBars returns the bars of a screen with frames. The foot has one of the others: see placeInBorders. A high ring has
-// two boxes, and the timeline closes the upper one.
+// two boxes, and the timeline closes the upper one. The source of a program needs that row.
 func (s *Screen) framedBars() bars {
 	uses := s.Slide
 	switch {
 	case s.Lesson == 0:
-		return bars{header: 1, tabs: 1, timeline: rowIf(s.Page == ClusterPage && s.hasRing() && s.H >= roomyHeight), foot: 1, status: 1}
+		hasTwoBoxes := s.Page == ClusterPage && s.hasRing() && s.H >= roomyHeight && s.Kind != view.SteppedProgram
+		return bars{header: 1, tabs: 1, timeline: rowIf(hasTwoBoxes), foot: 1, status: 1}
 	case s.Presented || uses.HasAddress:
 		hasTabs := uses.HasTabs || !s.Presented && s.H >= roomyHeight
 		return bars{header: rowIf(uses.HasAddress), tabs: rowIf(hasTabs), foot: 1, status: rowIf(uses.HasTimeline || s.H >= roomyHeight)}

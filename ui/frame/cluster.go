@@ -192,7 +192,7 @@ func (s *Screen) rowsBelowPicture() int {
 		rowsPerRow             = 5  // the table gets each fifth further row
 		fullPicture            = 45 // the rows of a large screen without the table
 	)
-	rows := max(usualRows+(s.H-usualHeight)/rowsPerRow, s.H-fullPicture)
+	rows := max(usualRows+(s.H-usualHeight)/rowsPerRow, s.H-fullPicture-s.pictureTitle())
 	if !s.hasRing() { // the row has the whole loop before it has the table
 		return min(rows, s.H-barRows-s.pictureTitle()-usualCaption-wholeLoop-s.pictureBesideTable())
 	}

@@ -40,8 +40,11 @@ func (s *Screen) isCrowded() bool {
 	return s.hasRing() && s.Ring.Level != ringlayout.NoRing && s.Nodes > ringlayout.SteadyNodes
 }
 
+// withinFrame returns the columns that the borders leave of a picture.
+func (s *Screen) withinFrame(width int) int { return min(width, s.W-2*s.pictureTitle()) }
+
 func (s *Screen) rowsOfBoxes() int {
-	rows, _ := fewestRows(s.W, max(s.Nodes, 1))
+	rows, _ := fewestRows(s.withinFrame(s.W), max(s.Nodes, 1))
 	return rows
 }
 
@@ -118,7 +121,7 @@ func (s *Screen) allArrows() int { return max(roomyArrows, 2*s.Nodes-1) }
 func (s *Screen) boxesHeight(p plan) int {
 	p.picture.H -= s.pictureTitle()
 	height := p.picture.H
-	rows, areNarrow := fewestRows(p.picture.W, max(s.Nodes, 1))
+	rows, areNarrow := fewestRows(s.withinFrame(p.picture.W), max(s.Nodes, 1))
 	roomy := (height - s.allArrows()) / rows
 	switch {
 	case height < rows*flatBoxHeight:

@@ -227,6 +227,7 @@ func TestANewClusterStartsBeforeItsStepRuns(t *testing.T) {
 		t.Errorf("the screen shows step %d of the cluster with seed %d, want step 0 with seed 2", s.M.At(), s.M.State().Settings.Seed)
 	}
 	s.Resize(120, 35)
+	s.Press("z")
 	s.Shows("lesson · seed 2") // and not the name of the lesson's branch
 	s.Press("backspace")
 	s.at(3, true)

@@ -233,7 +233,7 @@ func TestACrashLeavesWhatWasAppliedInTheLog(t *testing.T) {
 func TestHiddenKeysAndOperationsHaveAMark(t *testing.T) {
 	for keys, pattern := range map[string]string{
 		"abc":        "(?s)Stores ─.*Operations ─",
-		"abcdefghij": "(?s)stores ↑ more ─.*operations ↑ more ─",
+		"abcdefghij": "(?s)Stores ↑ more ─.*Operations ↑ more ─",
 		"jihgfedcba": "Stores ↓ more ─",
 	} {
 		var lines []string

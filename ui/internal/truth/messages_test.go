@@ -129,8 +129,8 @@ func messageListChecks() checks {
 		"and %s more": fact(func(s *statement) bool {
 			return s.text(0) == fmt.Sprint(len(s.drawing().message.Entries)-6, " entries")
 		}),
-		"%s waits":                      fact(func(s *statement) bool { return s.namesOldestRequest(0) }),
-		"%s and %d more wait":           fact(func(s *statement) bool { return s.namesOldestRequest(s.int(1)) }),
+		"%s waits":                fact(func(s *statement) bool { return s.namesOldestRequest(0) }),
+		"%s and %d more wait":     fact(func(s *statement) bool { return s.namesOldestRequest(s.int(1)) }),
 		"%s %s; its client waits": fact(func(s *statement) bool { return s.namesOldestRequest(0) }),
 		" has waited since step %d (request %d)": fact(func(s *statement) bool {
 			r, step := s.waitingRequest(s.number(1))

@@ -104,7 +104,7 @@ func TestLastEntriesAreShownUntilOneIsSelected(t *testing.T) {
 		t.Errorf("the last entries are not shown:\n%s", got)
 	}
 	f.Cursors[frame.LogsPane] = frame.Item{Kind: frame.Entry, Node: 1, Number: 500}
-	if got := shown(); !strings.Contains(got, "▸   500") {
+	if got := shown(); !strings.Contains(got, "▸  500") {
 		t.Errorf("entry 500 is not shown:\n%s", got)
 	}
 	next := f.Next(frame.LogsPane, f.Cursors[frame.LogsPane], 1)

@@ -21,7 +21,7 @@ const (
 	minPaddedWidth  = 20 // there is a blank between the border and the text
 	minAlignedWidth = 25 // the values begin in the same column
 	minTermWidth    = 26 // the title has the word "term"
-	minWideWidth    = 36 // the labels are wideLabel columns wide, and texts have wider gaps
+	minWideWidth    = 35 // the labels are wideLabel columns wide, and texts have wider gaps
 )
 
 const wideLabel = 10

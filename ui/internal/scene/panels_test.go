@@ -1,0 +1,96 @@
+package scene
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftviz/cluster/labtest"
+	"raftviz/ui/frame"
+	"raftviz/ui/frametest"
+	"raftviz/ui/grid"
+)
+
+// This file has the laws of the frames. They hold for random steps of runs with faults, in each view and at each size.
+
+var sizesWithFrames = [][2]int{{80, 24}, {100, 30}, {120, 35}, {170, 45}}
+
+// visitRandomSteps calls visit for some steps of a run, for each view and size. isFirst is set when the view or the size changes.
+func visitRandomSteps(t *testing.T, visit func(f *frame.Frame, w, h int, isFirst bool)) {
+	const steps = 6
+	for _, nodes := range labtest.Sample([]int{4, 3, 5, 2, 7}, 3) {
+		f := frametest.Of(t, frame.ClusterPage, fmt.Sprintf("cluster seed=%d nodes=%d heartbeat=3 snapshot=4", nodes, nodes),
+			"link all delay=0..1 loss=10%", "until leader != 0", "put x 1", "run 4", "isolate 1", "put y 2", "run 25", "heal", "crash 2", "run 6")
+		random := rand.New(rand.NewPCG(uint64(nodes), 0))
+		for _, size := range sizesWithFrames {
+			for _, f.Page = range frame.PagesOf(false) {
+				f.Ring = f.Page != frame.ClusterPage || random.IntN(4) > 0
+				for i := range steps {
+					showStep(f, 1+random.IntN(f.Newest))
+					visit(f, size[0], size[1], i == 0)
+				}
+			}
+		}
+	}
+}
+
+// screenRunes returns a screen in English as text, and as a rune for each cell.
+func screenRunes(f *frame.Frame, w, h int) (text string, cells [][]rune) {
+	text = Draw(f, w, h).Render(grid.Plain())
+	for row := range strings.SplitSeq(text, "\n") {
+		cells = append(cells, []rune(fmt.Sprintf("%-*s", w, row)))
+	}
+	return text, cells
+}
+
+// findGap returns the first row in which a side of a rectangle has none of the signs, -1 for none.
+func findGap(cells [][]rune, r grid.Rect, signs string) int {
+	for y := r.Y; y < r.Bottom(); y++ {
+		if !strings.ContainsRune(signs, cells[y][r.X]) || !strings.ContainsRune(signs, cells[y][r.Right()-1]) {
+			return y
+		}
+	}
+	return -1
+}
+
+func TestFramesAreClosedAndNothingCoversANode(t *testing.T) {
+	const ofFrames, ofNodes = "│╭╮╰╯├┤┬┴┼", "│╭╮╰╯┃┏┓┗┛╎╏┆┇"
+	visitRandomSteps(t, func(f *frame.Frame, w, h int, _ bool) {
+		text, cells := screenRunes(f, w, h)
+		l := Layout(f, w, h)
+		makeRoomForStatus(f, &l)
+		frames := []grid.Rect{{Y: l.Tabs.Bottom(), W: w, H: l.Foot.Bottom() - l.Tabs.Bottom()}}
+		for _, p := range l.Panels() {
+			p.H-- // the timeline or the stages can stand where a divider meets the lower border
+			frames = append(frames, p.Rect)
+		}
+		for _, r := range frames {
+			if y := findGap(cells, r, ofFrames); y >= 0 {
+				t.Fatalf("the frame %v is open in row %d:\n%s", r, y, text)
+			}
+		}
+		for id, box := range findBoxes(f, [2]int{w, h}) {
+			if y := findGap(cells, box, ofNodes); y >= 0 && box.H > 2 {
+				t.Fatalf("something covers row %d of %v at %v:\n%s", y, id, box, text)
+			}
+		}
+	})
+}
+
+func TestAStepMovesNoPanel(t *testing.T) {
+	// These views give the rows that their lists do not need to the Ready.
+	growing := []frame.Page{frame.LogsPage, frame.ProgressPage, frame.KeyValuePage}
+	var first []frame.Panel
+	visitRandomSteps(t, func(f *frame.Frame, w, h int, isFirst bool) {
+		l := Layout(f, w, h)
+		makeRoomForStatus(f, &l)
+		if isFirst {
+			first = l.Panels()
+		}
+		if now := l.Panels(); !slices.Equal(now, first) && !slices.Contains(growing, f.Page) {
+			t.Fatalf("the panels of the view %v move from %v to %v:\n%s", f.Page, first, now, Draw(f, w, h).Render(grid.Plain()))
+		}
+	})
+}
