@@ -50,6 +50,7 @@ func (p *namePrompt) key(m *Model, k tea.KeyMsg) {
 
 func (p *namePrompt) show(m *Model, f *frame.Frame) {
 	p.promptLine.show(m, f)
+	f.Prompt.KeepsKeys = true
 	f.Keys = []frame.Hint{m.hintFor(keyaction.PromptRun, m.Within("key", "done")), m.hintFor(keyaction.PromptClose, m.Within("key", "skip"))}
 	if m.AwaitsVote() && p.isBlank() {
 		last := keyaction.Answer(len(m.mode.Lesson().Question().Options))
