@@ -65,9 +65,9 @@ func findBlankMiddle(c grid.Canvas, row grid.Rect) grid.Rect {
 	return row
 }
 
-// inBorder returns the part of a row that leaves a piece of the border at each end.
+// inBorder returns the part of a row that leaves a piece of the border at each end. A row above the frames stays whole.
 func inBorder(row grid.Canvas, l *frame.Layout) grid.Canvas {
-	if !l.HasFrames {
+	if !l.HasFrames || row.W() > l.Foot.W {
 		return row
 	}
 	return row.Sub(grid.Rect{X: 1, W: row.W() - 2, H: 1})
