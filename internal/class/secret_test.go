@@ -333,7 +333,7 @@ func TestAPresenterWithoutAClassPlaysAWithheldSolutionOnlyWithY(t *testing.T) {
 			t.Fatalf("the clicker has brought the solution to %s", findMarker(p))
 		}
 	}
-	p.Shows("the end")
+	p.Shows("The end")
 	p.Press("pgup", "Y")
 	p.Shows("show the solution?")
 }

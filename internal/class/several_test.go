@@ -69,7 +69,7 @@ func TestEachStudentReadsWhyTheirOwnOptionIsWrong(t *testing.T) {
 	wrong.Press("2")
 	right.Press("1")
 	c.turn("Ab", wrong, right)
-	if rows := regexp.MustCompile(`(?m)^ +\d [█ ]+\d  (the node n\d|nobody) *$`).FindAllString(c.teacher.M.View(), -1); len(rows) != 4 {
+	if rows := regexp.MustCompile(`(?m)^│ +\d [█ ]+\d  (the node n\d|nobody) *│$`).FindAllString(c.teacher.M.View(), -1); len(rows) != 4 {
 		t.Errorf("the bars have no row each:\n%s", c.teacher.M.View())
 	}
 	for range 2 { // the explanation has a click of its own

@@ -237,7 +237,7 @@ func TestARestoredCopyStaysBehindTheTaskThatTheStudentHasSolved(t *testing.T) {
 func TestSkippingATaskSaysThatItsLaterStepsStayClosed(t *testing.T) {
 	_, s := beginExam(t)
 	s.Press("X")
-	if s.Shows("the end", "solve the task first"); s.hasSecret() {
+	if s.Shows("The end", "solve the task first"); s.hasSecret() {
 		t.Error("the last page has the solution")
 	}
 }
