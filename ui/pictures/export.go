@@ -19,6 +19,7 @@ import (
 	"raftviz/ui/lang"
 	"raftviz/ui/lessons"
 	"raftviz/ui/lessons/lessonstate"
+	"raftviz/ui/paint"
 	"raftviz/ui/screen"
 	"raftviz/walkthrough"
 )
@@ -106,7 +107,6 @@ func (p Picture) drawLesson(l *walkthrough.Lesson, withText, answers bool) (pict
 	}
 	defer func() { err = errors.Join(err, h.Close()) }()
 	h.HideKeys()
-	lesson := h.Mode()
 	pictures, results = make([]string, len(l.Steps)), make([]lessonstate.Result, len(l.Steps))
 	for i, s := range l.Steps {
 		if s.ClosedBy > 0 {
@@ -121,13 +121,18 @@ func (p Picture) drawLesson(l *walkthrough.Lesson, withText, answers bool) (pict
 		if asks := s.Task != nil || s.Question != nil; asks && !answers {
 			h.goTo(h.Model, lessonstate.Position{Step: i})
 		}
-		if !withText {
-			h.SwitchTo(withoutText{screen.Lab(), h.walk})
-		}
-		pictures[i] = panesOf(h.Draw(), h.Layout(), withText).SVG(p.look())
-		h.SwitchTo(lesson)
+		pictures[i] = h.drawPanes(withText).SVG(p.look())
 	}
 	return pictures, results, nil
+}
+
+// drawPanes returns the picture of the shown step.
+func (h *headlessLesson) drawPanes(withText bool) *grid.Grid {
+	if !withText {
+		defer h.SwitchTo(h.Mode())
+		h.SwitchTo(withoutText{screen.Lab(), h.walk})
+	}
+	return panesOf(h.Draw(), h.Layout(), withText)
 }
 
 // withoutText is the mode of a picture that has only the cluster of a lesson.
@@ -156,7 +161,29 @@ func panesOf(whole *grid.Grid, l frame.Layout, withText bool) *grid.Grid {
 		bottom = l.Status.Y
 	}
 	whole.Canvas().Sub(l.Status).Clear()
+	if l.HasFrames {
+		closeFrames(whole.Canvas(), &l, top)
+	}
 	return whole.Rows(top, bottom)
+}
+
+// closeFrames draws the frames from row top on again, without the header and the timeline in their borders. None is lit.
+func closeFrames(c grid.Canvas, l *frame.Layout, top int) {
+	c.Sub(l.Header).Clear()
+	c.Sub(l.Panes[frame.TimelinePane]).Clear()
+	c.Restyle(func(s grid.Style) grid.Style {
+		if s == paint.LitFrame {
+			return paint.Frame
+		}
+		return s
+	})
+	var frames []grid.Rect
+	for _, p := range l.Panels() {
+		if p.Y -= top; p.Y >= 0 {
+			frames = append(frames, p.Rect)
+		}
+	}
+	c.Sub(grid.Rect{Y: top, W: c.W(), H: c.H() - top}).Frames(paint.Frame, frames...)
 }
 
 // withOutputs returns a copy of a lesson in which the text of each step ends with what its commands have printed, as on

@@ -15,6 +15,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/lang"
+	"raftviz/ui/lessons/lessonstate"
 	"raftviz/ui/screen"
 	"raftviz/ui/screen/screentest"
 	"raftviz/walkthrough"
@@ -216,6 +217,29 @@ func TestAPictureOfTheClusterHasWhatIsBelowTheCaption(t *testing.T) {
 	for text, want := range map[string]bool{"CommittedEntries": true, "Finally": true, "quit": false} {
 		if strings.Contains(pictures[0], text) != want {
 			t.Errorf("the picture has %q: %v", text, !want)
+		}
+	}
+}
+
+func TestAPictureHasClosedFramesAndNoHeader(t *testing.T) {
+	t.Parallel()
+	sides := regexp.MustCompile(`^╭.*╮(\n[│├╭╰].*[│┤╮╯])+\n╰.*╯$`)
+	open := regexp.MustCompile(`^.*[├┤┴┼]|[├┤┬┼].*$|step \d+ +tick|paused ─|━●`)
+	for _, look := range []string{"ring", "cluster", "ready node=1", "logs", "kv", "disk node=1"} {
+		l := parse(t, marked("view="+look, "", "Text."))
+		for _, p := range []Picture{{Width: 80, Height: 24}, {Width: 100, Height: 30}, {Width: 120, Height: 36}} {
+			h, err := p.startLesson(l)
+			if err != nil {
+				t.Fatal(err)
+			}
+			defer h.Close()
+			h.HideKeys()
+			h.goTo(h.Model, lessonstate.Position{Ran: true})
+			for _, withText := range []bool{true, false} {
+				if text := strings.TrimSpace(h.drawPanes(withText).Render(grid.Plain())); !sides.MatchString(text) || open.MatchString(text) {
+					t.Errorf("%s at %dx%d is\n%s", look, p.Width, p.Height, text)
+				}
+			}
 		}
 	}
 }
