@@ -1,6 +1,8 @@
 package screen
 
 import (
+	"slices"
+
 	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/cluster/view"
@@ -119,7 +121,7 @@ func (m *Model) click(x, y int) {
 	case s.Pane == frame.TimelinePane && m.running != nil:
 		m.ShowError(WhyBusy(m))
 	case s.Pane == frame.TimelinePane:
-		m.dragging = true
+		m.dragged = slices.DeleteFunc(slices.Clone(f.HitAreas), func(a frame.HitArea) bool { return a.Pane != frame.TimelinePane || a.Rect.Empty() })
 		m.drag(x)
 	case s.Pane == frame.FieldsPane && s.Item.Kind == frame.Moment:
 		clickTickBox(m, s.Item)
@@ -149,19 +151,22 @@ func (m *Model) release(x, y int) {
 	if target := m.dropTarget(x, y); target != view.NoStage {
 		dropCall(m, target)
 	}
-	m.dragging, m.draggedRow = false, 0
+	m.dragged, m.draggedRow = nil, 0
 	m.editor.Held, m.editor.Target = false, view.NoStage
 }
 
 // drag goes to the step at a column of the timeline, unless a command runs.
 func (m *Model) drag(x int) {
-	if !m.dragging || m.running != nil {
+	if len(m.dragged) == 0 || m.running != nil {
 		return
 	}
-	line := m.Layout().Panes[frame.TimelinePane]
-	x = min(max(x, line.X), line.Right()-1)
-	s := m.drawn().HitAt(x, line.Bottom()-1)
-	if s != nil && s.Pane == frame.TimelinePane && s.Item.Step != m.at {
-		m.lookAt(s.Item.Step)
+	step := m.dragged[0].Item.Step
+	for _, a := range m.dragged {
+		if a.Rect.X <= x {
+			step = a.Item.Step
+		}
+	}
+	if step = min(max(step, m.drawn().Oldest), m.trace.newest()); step != m.at {
+		m.lookAt(step)
 	}
 }
