@@ -106,7 +106,7 @@ func arrangeRecorded(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
 		panes[MessagesPane], panes[EventsPane] = halves(body)
 		return
 	}
-	panes[MessagesPane], panes[EventsPane] = above(body, max(body.H/6, minMessages))
+	panes[MessagesPane], panes[EventsPane] = above(body, max(body.H/6, minMessages-n.title))
 }
 
 // minReported is the least height of the report view that has a space-time diagram below the report.

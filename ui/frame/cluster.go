@@ -249,7 +249,6 @@ func (l *Layout) placeCluster(s *Screen, p plan) {
 	l.hasStagesInFoot = p.hasStagesInFoot
 	switch {
 	case s.HasTick && p.timers.Empty():
-		l.hasStagesInFoot = false
 		l.Panes[FieldsPane].H, l.Panes[StagesPane] = p.ready.H+p.stages.H, grid.Rect{}
 	case s.HasTick: // both stay where they are, but the keys of FieldsPane go to the timers
 		l.Panes[FieldsPane], l.Aside = p.timers, p.ready
@@ -262,7 +261,7 @@ func (l *Layout) placeCluster(s *Screen, p plan) {
 	if s.Lesson > 0 && !l.HasFrames {
 		l.growLessonCaption(s)
 	}
-	l.addRemarks(s.Remarks)
+	l.addRemarks(s)
 }
 
 // placeRing makes a rectangle the pane of both the nodes and the messages.

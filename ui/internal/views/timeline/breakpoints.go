@@ -14,6 +14,9 @@ import (
 // valueColumns is the room for " = " and the value of a watch. It is fixed, so that the line keeps its length.
 const valueColumns = 14
 
+// usualColumns is the room for the labels on a screen of 80 columns.
+const usualColumns = 32
+
 // drawBreakpoints draws the watches and then the breakpoints at the right end of a row, and counts those that do not fit.
 // If some do not, the watches that have just changed take the room. It returns the rest of the row.
 func drawBreakpoints(f *frame.Frame, c grid.Canvas) grid.Canvas {
@@ -21,6 +24,9 @@ func drawBreakpoints(f *frame.Frame, c grid.Canvas) grid.Canvas {
 		return c
 	}
 	maxWidth := c.W() * 2 / 5
+	if f.HasFrames { // in the header, the labels come before the line
+		maxWidth = max(maxWidth, min(usualColumns, c.W()-grid.Width(f.F("%d more", len(f.Breakpoints))+" ")))
+	}
 	pieces, count := labelInOrder(f, maxWidth)
 	if count < len(f.Breakpoints) && !f.Playing {
 		if changed, shown := labelChanged(f, maxWidth); shown > 0 {
