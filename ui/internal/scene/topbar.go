@@ -96,7 +96,7 @@ func drawTopBar(f *frame.Frame, c grid.Canvas, l *frame.Layout) (isDescribed boo
 		x = c.Text(0, 0, paint.Leader, name) + 2
 	}
 	var active grid.Rect
-	if x+width-gap <= c.W() {
+	if x+width-gap <= c.W() || !isDescribed {
 		active = drawTabs(f, c, x, gap, labels)
 		x += width
 	}
