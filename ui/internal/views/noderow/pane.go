@@ -190,7 +190,7 @@ func (p *pane) title(c grid.Canvas, border grid.Style) {
 	s := p.members.StateOf(p.n)
 	term := p.f.F("term %d", p.n.Term)
 	name := p.f.Node(p.n.ID)
-	if p.narrowest < minTermWidth {
+	if p.narrowest < minTermWidth || grid.Width(name+term)+2+4*p.pad > p.narrowest {
 		term = "t" + strconv.FormatUint(p.n.Term, 10)
 	}
 	termStyle := paint.Term(p.n.Term)
@@ -226,7 +226,7 @@ func (p *pane) role(s paint.State, room int) string {
 	if p.n.Role == view.Leader && (p.n.Learner || p.slim()) { // the word alone would hide that it leads
 		return s.Glyph
 	}
-	if short := words[len(words)-1]; grid.Width(short) <= room || p.narrowest >= minTermWidth {
+	if short := words[len(words)-1]; grid.Width(short) <= room || p.narrowest >= minTermWidth && room > 1 {
 		return grid.Clip(short, room)
 	}
 	return s.Glyph

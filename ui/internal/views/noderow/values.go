@@ -162,7 +162,8 @@ func (p *pane) log(c grid.Canvas) {
 		c.Text(0, 0, paint.Dim, label)
 	}
 	hidesCompacted := p.n.Log.Compacted > 0 && p.strip.Column(p.n.Log.Compacted) < 0
-	if hidesCompacted && grid.Width(label) < p.stripColumn {
+	replacesDots := p.f.HasFrames && p.f.Lesson == nil && p.stripColumn > 0 && first != p.f.T("log") // in a slim box
+	if hidesCompacted && (grid.Width(label) < p.stripColumn || replacesDots) {
 		c.Text(p.stripColumn-1, 0, paint.Faint, "░")
 	}
 	p.strip.Draw(c, p.stripColumn, 0, p.n)
