@@ -207,6 +207,9 @@ func (p *picture) drawWave(c grid.Canvas, x int, w wave) {
 	if lack := min(measureLeastDetail(w.Message)-room, x-least); lack > 0 { // the name or the hint comes before the alignment
 		x, room = x-lack, room+lack
 	}
+	if n := len(details); n > 0 && room == grid.Width(details[n-1]) && x > least+1 { // it lacks only its blank
+		x, room = x-1, room+1
+	}
 	if room < 0 || details != nil && room < measureLeastDetail(w.Message) {
 		kind.Text = strings.TrimPrefix(kind.Text, "Msg")
 		x = max(min(x, c.W()-grid.Width(kind.Text+fate.Text)), least)
