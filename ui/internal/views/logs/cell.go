@@ -67,6 +67,9 @@ func (s *sheet) drawShared(c grid.Canvas, span view.Span) {
 		content := notate.RowContent(s.f, e, span, c.W())
 		if s.isCut(e, span, content, c.W()-paint.Width(text)) {
 			s.addFootnote(e, span)
+			if c.W() < len("no-op") { // a stub would say nothing
+				content = ""
+			}
 		}
 		text = append(text, paint.Plain(content))
 	}
