@@ -132,6 +132,9 @@ func legendOf(f *frame.Frame) []legendSign {
 // signs returns the signs of the legend that the sheet has.
 func (u *usage) signs(f *frame.Frame) (signs []legendSign) {
 	for _, s := range legendOf(f) {
+		if s.style == paint.Bad && !u.hasRed { // a refusal after a removal is no fault
+			s.style = paint.Dim
+		}
 		if u.runes[[]rune(s.sign)[0]] {
 			signs = append(signs, s)
 		}

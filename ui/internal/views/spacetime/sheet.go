@@ -6,6 +6,7 @@ import (
 	"unicode/utf8"
 
 	"raftviz/ui/grid"
+	"raftviz/ui/paint"
 )
 
 // The sides of its cell that a line touches.
@@ -108,6 +109,7 @@ const endOfSigns = 0x2800
 type usage struct {
 	runes      [endOfSigns]bool
 	lineStyles [math.MaxUint8 + 1]bool // by grid.Style
+	hasRed     bool
 }
 
 // add notes a cell that has lines or a rune, and is drawn as r.
@@ -115,6 +117,7 @@ func (u *usage) add(c cell, r rune) {
 	if r < endOfSigns {
 		u.runes[r] = true
 	}
+	u.hasRed = u.hasRed || c.style&^grid.Highlight == paint.Bad
 	if c.r == 0 {
 		u.lineStyles[c.style] = true
 	}
