@@ -56,7 +56,7 @@ const (
 	basicTextColumn = 7
 	// The first page has minBasicSigns signs even if it must scroll for them, and up to maxBasicSigns if they fit.
 	minBasicSigns = 3
-	maxBasicSigns = 16
+	maxBasicSigns = 17
 )
 
 // basics returns the first page of the help, for a dialog of that size.

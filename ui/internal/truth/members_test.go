@@ -113,6 +113,7 @@ func memberRowChecks() checks {
 			return slices.Equal(s.listed(0), on.Config.Voters) && slices.Equal(s.listed(1), on.Config.Outgoing)
 		}),
 		"learners %s":                        inRow(func(s *statement, on *view.Node) bool { return slices.Equal(s.listed(0), on.Config.Learners) }),
+		"joining: %s":                        outside(true),
 		"not a member yet: %s":               outside(true),
 		"not a member: %s":                   outside(false),
 		"%s is committed, not applied":       pending(true),

@@ -104,6 +104,7 @@ func disagreementChecks() checks {
 	return checks{
 		"%v is a voter for %s, not yet for %s":     differs(votersOf, true),
 		"%v is still a voter for %s, not for %s":   differs(votersOf, false),
+		"%v still a voter for %s, not for %s":      differs(votersOf, false),
 		"%v is a learner for %s, not yet for %s":   differs(learnersOf, true),
 		"%v is still a learner for %s, not for %s": differs(learnersOf, false),
 		"%v is a voter for %s, not for %s": fact(func(s *statement) bool {

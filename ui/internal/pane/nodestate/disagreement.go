@@ -56,10 +56,13 @@ func (m *Members) Disagreements() (all []Disagreement) {
 func (d Disagreement) Format(f *frame.Frame, list func([]view.NodeID) string, width int) string {
 	with, without := list(d.For), list(d.NotFor)
 	text := d.formatWhole(f, with, without)
-	if grid.Width(text) > width && d.Member != 0 && !d.IsAboutLearner {
-		return f.F("%v is a voter for %s, not for %s", d.Member, with, without)
+	if grid.Width(text) <= width || d.Member == 0 || d.IsAboutLearner {
+		return text
 	}
-	return text
+	if still := f.F("%v still a voter for %s, not for %s", d.Member, with, without); !d.IsAdded && grid.Width(still) <= width {
+		return still
+	}
+	return f.F("%v is a voter for %s, not for %s", d.Member, with, without)
 }
 
 func (d Disagreement) formatWhole(f *frame.Frame, with, without string) string {

@@ -1,6 +1,7 @@
 package nodestate
 
 import (
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -122,9 +123,9 @@ func (m *Members) Draw(c grid.Canvas) {
 		m.drawDisagreements(c, all)
 		return
 	}
-	parts := m.parts(m.f.Node)
+	parts := m.parts(m.f.Node, math.MaxInt)
 	if paint.Width(slices.Concat(parts...)) > c.W()-2 {
-		parts = m.parts(func(id view.NodeID) string { return strconv.Itoa(m.f.View().Number(id)) })
+		parts = m.parts(func(id view.NodeID) string { return strconv.Itoa(m.f.View().Number(id)) }, c.W()-2)
 	}
 	if m.pending != nil && paint.Width(slices.Concat(parts[:2]...)) > c.W()-2 {
 		paint.Write(c, 1, 0, c.W()-1, slices.Concat(parts...)...) // a part of the change is better than none
@@ -141,7 +142,7 @@ func (m *Members) drawDisagreements(c grid.Canvas, all []Disagreement) {
 		parts = append(parts, []paint.Piece{paint.In(paint.Warn, d.Format(m.f, list, c.W()-2))})
 	}
 	differences := len(parts)
-	parts = append(parts, m.parts(m.f.Node)...)
+	parts = append(parts, m.parts(m.f.Node, math.MaxInt)...)
 	for i := 1; i <= differences; i++ {
 		parts[i] = slices.Insert(parts[i], 0, paint.Label(" · "))
 	}
@@ -152,8 +153,8 @@ func (m *Members) drawDisagreements(c grid.Canvas, all []Disagreement) {
 	paint.Write(c, 1, 0, c.W()-1, paint.Fitting(c.W()-2, parts...)...)
 }
 
-// parts returns the parts of the row, the most important first.
-func (m *Members) parts(name func(view.NodeID) string) [][]paint.Piece {
+// parts returns the parts of the row, the most important first. Beyond a width, the new nodes get fewer words.
+func (m *Members) parts(name func(view.NodeID) string, width int) [][]paint.Piece {
 	f, c := m.f, m.on.Config
 	list := func(ids []view.NodeID) string { return strings.Join(say.Each(ids, name), " ") }
 	parts := [][]paint.Piece{{paint.Label(f.F("on %v: ", m.on.ID))}}
@@ -172,7 +173,11 @@ func (m *Members) parts(name func(view.NodeID) string) [][]paint.Piece {
 		add(paint.Text, f.F("learners %s", list(c.Learners)))
 	}
 	if len(m.joining) > 0 {
-		add(paint.Text, f.F("not a member yet: %s", list(m.joining)))
+		long, short := f.F("not a member yet: %s", list(m.joining)), f.F("joining: %s", list(m.joining))
+		if paint.Width(slices.Concat(parts...))+grid.Width(" · "+long) > width {
+			long = short
+		}
+		add(paint.Text, long)
 	}
 	if len(m.outside) > 0 {
 		add(paint.Text, f.F("not a member: %s", list(m.outside)))

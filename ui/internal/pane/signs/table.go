@@ -26,6 +26,7 @@ var Table = []Sign{
 	{"✗", "x", "", "it has failed: down, refused, lost, in conflict or violated"},
 	{"→  ←  ↔", ">  <  -", "", "to, from, and both ways: n1→n2 is to n2, and 6→5 is from 6 to 5"},
 	{"–  ·", "-  .", "", "nothing is here: no value, vote, entry or member, or a gap in a line"},
+	{"╭─┬─╮ ╰─┴─╯", "+-+-+", `[┬┴]`, "the frames of the panes; the arrow keys select in the lit one"},
 
 	// Further signs of logs, timers and members.
 	{"◷", "t", "", "the election timer, in a small box"},
