@@ -63,7 +63,7 @@ func TestTheFallbackSaysWhyAndKeepsChinese(t *testing.T) {
 func TestASCIINamesTheArrowKeys(t *testing.T) {
 	s := openWithLook(t, Appearance{ASCII: true})
 	s.Press(")", ")", "left")
-	s.Shows("left back", "\n | ")
+	s.Shows("left back", "\n| n1 starts")
 	s.Press(":")
 	s.Shows("up older line", "down newer line")
 }

@@ -15,7 +15,8 @@ func TestAChangeInTerm1LooksLikeOneInTerm2(t *testing.T) {
 	digits := regexp.MustCompile(`\d`)
 	ringAndCaption := func(s *screen) string {
 		rows := strings.Split(s.M.View(), "\n")
-		return digits.ReplaceAllString(strings.Join(rows[2:17], "\n"), "#")
+		l := s.M.Layout()
+		return digits.ReplaceAllString(strings.Join(append(rows[2:l.Header.Y], rows[l.Status.Y:l.Status.Bottom()]...), "\n"), "#")
 	}
 	first := open(t, 120, 35, labtest.Lines("cluster index=10"+change)...)
 	second := open(t, 120, 35, labtest.Lines("cluster index=10; campaign 1; ready 1; drop all"+change)...)

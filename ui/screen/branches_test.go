@@ -20,15 +20,15 @@ func TestActingInThePastStartsABranch(t *testing.T) {
 	newest := s.M.trace.newest()
 	s.Press("[")
 	s.Status("back 10", "P plays the recorded steps; a new command here starts a branch")
-	s.Shows("lab · seed 1", fmt.Sprintf("◀ step %d of %d", newest-10, newest))
+	s.Shows("Cluster · seed 1 ─", fmt.Sprintf("◀ step %d of %d", newest-10, newest))
 	s.Press("T")
 	s.Status("tick all", fmt.Sprintf("branch-1 begins at step %d of main; B shows all branches", newest-10))
-	s.Shows("lab · branch-1", fmt.Sprintf("step %d ", newest-7))
+	s.Shows("seed 1 · branch-1", fmt.Sprintf("step %d ", newest-7))
 	if s.M.Past() {
 		t.Error("the newest step of the branch is not shown")
 	}
 	s.Do("branch main")
-	s.Shows("lab · main", fmt.Sprintf("◀ step %d of %d", newest-10, newest))
+	s.Shows("seed 1 · main", fmt.Sprintf("◀ step %d of %d", newest-10, newest))
 	s.Press("esc")
 	s.Shows(fmt.Sprintf("step %d ", newest))
 	s.Press("B")
@@ -47,7 +47,7 @@ func TestAFileIsLoadedAsABranch(t *testing.T) {
 	s.Do("save "+file, "crash 1")
 	s.Press("[")
 	s.Do("load " + file)
-	s.Shows("lab · won", fmt.Sprintf("step %d ", savedStep))
+	s.Shows("seed 1 · won", fmt.Sprintf("step %d ", savedStep))
 	if n := s.M.node(); !n.Up || s.M.Past() {
 		t.Errorf("step %d of %d is shown and %v is up: %v; want the newest step and a node that is up",
 			s.M.at, s.M.trace.newest(), n.ID, n.Up)
@@ -68,11 +68,11 @@ func TestTheMenuOfBranchesScrolls(t *testing.T) {
 	s.Press("B")
 	s.Shows("▸    branch-29")
 	s.Press("enter")
-	s.Shows("lab · branch-29")
+	s.Shows("seed 1 · branch-29")
 	s.Press("B", "down", "down", "down")
 	s.Shows("▸ 1  main")
 	s.Press("enter")
-	s.Shows("lab · main")
+	s.Shows("seed 1 · main")
 }
 
 // doubleVote is a script that ends with two leaders in one term.
@@ -257,7 +257,7 @@ func TestANewBranchIsShownWhileItsFirstCommandRuns(t *testing.T) {
 	s.M.Update(tea.KeyMsg{Type: tea.KeyEsc})
 	s.WaitUntilIdle(msgs)
 	s.Status("run 100000", "stopped after")
-	s.Shows("lab · branch-1")
+	s.Shows("seed 1 · branch-1")
 }
 
 // TestANewClusterStartsABranch chooses another seed and more nodes from the menu.

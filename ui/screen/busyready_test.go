@@ -120,7 +120,7 @@ func TestTheTableKeepsThePresentBesideAnOldReady(t *testing.T) {
 	s := open(t, 80, 24, labtest.Lines(elects+"isolate 1; put a 1; settle; put b 2; settle; put c 3; settle; put d 4; settle")...)
 	s.Press("2")
 	s.M.chooseNode(1)
-	if !regexp.MustCompile(`(?s)▸ +15 +n1 #4 .*\n +… +\n.*2/8 d=4`).MatchString(s.M.View()) {
+	if !regexp.MustCompile(`(?s)▸ +15 +n1 #4 .*\n│ +… +│\n.*2/8 d=4`).MatchString(s.M.View()) {
 		t.Errorf("want the Ready of n1, a gap and the present:\n%s", s.M.View())
 	}
 }

@@ -14,7 +14,7 @@ func TestTheViewReadyHasAtMost190Words(t *testing.T) {
 	s.Resize(120, 36)
 	s.Do(commitArrives...)
 	s.Press("2")
-	s.Shows("Ready #6 of n1", "commit 4→5", "saveWAL", "Where n1's entries are", "▏ ")
+	s.Shows("Ready #6 of n1", "commit 4→5", "saveWAL", "Where n1's entries are", "n1 now knows that the entry 2/5")
 	withoutVersion := strings.Replace(s.M.View(), "raft 3.5", "", 1)
 	if words := regexp.MustCompile(`[A-Za-z]{2,}`).FindAllString(withoutVersion, -1); len(words) > 190 {
 		t.Errorf("the view has %d words:\n%s", len(words), s.M.View())
@@ -32,7 +32,7 @@ func TestASelectedCallIsExplainedAndOpened(t *testing.T) {
 		s.Click("publish(rd.CommittedEntries)")
 		s.Shows("publish · This stage applies 2/5")
 		s.Press("enter")
-		s.Shows("publish of n1 · raft.go:", "║  publish · This stage")
+		s.Shows("publish of n1 · raft.go:", "│  publish · This stage")
 		s.Press("esc", "V", "down")
 		s.Shows("func publish(")
 		s.Press("V")
@@ -56,7 +56,7 @@ func TestACrashDoesNotSayThatNothingIsLostBesideALostStore(t *testing.T) {
 	s := ledByN1(t, "")
 	s.Do("put x 1", "settle", "put y 2", "ready 1", "crash 1")
 	s.Press("8")
-	s.Shows("its log and HardState are on disk; its store was", "in memory")
+	s.Shows("its log and HardState are on disk; its store ", " was in memory")
 	s.Lacks("nothing is lost")
 	if got := s.M.trace.step(s.M.at).Events[0].String(); got != "n1 crashed: nothing is lost" {
 		t.Errorf("programs read %q, want the released words", got)
@@ -67,7 +67,7 @@ func TestACutLinkIsDrawnBetweenItsNodes(t *testing.T) {
 	for cuts, want := range map[string]string{
 		"1->2 2->1": `│╌+ ✗ cut n1↔n2 ╌+│ +│`,
 		"3->2":      `│ +│╌+ ✗ cut n3→n2 ╌+│`,
-		"1->3":      `│╌+ ✗ cut n1→n3 ╌+│ *\n`,
+		"1->3":      `│╌+ ✗ cut n1→n3 ╌+│ *│\n`,
 	} {
 		s := open(t, 80, 24, "cluster nodes=3 seed=1", "settle")
 		for link := range strings.FieldsSeq(cuts) {
@@ -109,7 +109,7 @@ func TestTheInspectorHasTheValuesFirst(t *testing.T) {
 	s.Press("2")
 	s.Click("HardState        commit")
 	s.Press("enter", "enter")
-	if got := s.M.View(); !regexp.MustCompile(`(?s)╔═ HardState of.*Term +2.*Commit +5.*cause.*what the words mean`).MatchString(got) {
+	if got := s.M.View(); !regexp.MustCompile(`(?s)╭── HardState of.*Term +2.*Commit +5.*cause.*what the words mean`).MatchString(got) {
 		t.Errorf("the values do not come first:\n%s", got)
 	}
 }

@@ -215,7 +215,7 @@ func TestScreensAreInChinese(t *testing.T) {
 // englishOnScreens are more words on these screens that stay English: keys and values of
 // richSession, raft's names for progress states and messages, and the marks in the logs.
 var englishOnScreens = []string{
-	"App", "AppResp", "Resp", "HbResp", "Probe", "Replicate", "blue", "cas", "colour", "green", "match", "next", "probe", "replicate",
+	"App", "AppResp", "Goroutines", "Resp", "HbResp", "Probe", "Replicate", "blue", "cas", "colour", "green", "match", "next", "probe", "replicate",
 }
 
 func TestAWrongFilterIsExplainedInChinese(t *testing.T) {

@@ -50,7 +50,7 @@ func (s *screen) enter(line string) { s.Send(func() { newShell(s.M).run(line) })
 // offersToRead fails unless the screen or its dialog has each line of a text.
 func (s *screen) offersToRead(text string) {
 	s.T.Helper()
-	unwrapped := func(text string) string { return strings.Join(strings.Fields(text), "") }
+	unwrapped := func(text string) string { return strings.Join(strings.Fields(strings.ReplaceAll(text, "│", "")), "") }
 	visible := s.M.View()
 	if p, ok := s.M.overlay.(interface{ Plain() string }); ok { // any kind of pager
 		visible += p.Plain() + s.M.status.Note

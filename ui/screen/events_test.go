@@ -211,7 +211,7 @@ func TestEventIsInspectedAndCopied(t *testing.T) {
 	var out strings.Builder
 	s.M.terminal = &out
 	s.Press("enter")
-	s.Shows("═ ", "esc close", "y copy")
+	s.Shows("╭── ticked, step", "esc close", "y copy")
 	s.Press("y")
 	text := s.M.overlay.(*pager).Plain()
 	if want := ansi.SetSystemClipboard(text); !strings.HasSuffix(out.String(), want) || !strings.HasPrefix(want, "\x1b]52;c;") {

@@ -75,7 +75,7 @@ func TestFlowPutReachesEveryNode(t *testing.T) {
 	fl.WaitFor("client asks n3")
 	fl.Press("S")
 	fl.WaitFor("colour=blue")
-	m := fl.quit("colour=blue", "commit    5")
+	m := fl.quit("colour=blue", "commit 5 ", "applied 5")
 	fl.checkValue(m, "colour", "blue", 1, 2, 3)
 	if ops := m.summary.Operations; len(ops) != 1 || ops[0].Fate != summary.Acknowledged {
 		t.Errorf("the client's operations are %+v, want one that is acknowledged", ops)

@@ -113,7 +113,7 @@ func TestYourFirstReadyEndsWithTheTableInTheReadme(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	sample := regexp.MustCompile(`(?m)^    ━─ tick Ready.*\n(    .*\n){6}`).FindString(string(page))
+	sample := regexp.MustCompile(`(?m)^    ── tick Ready.*\n(    .*\n){6}`).FindString(string(page))
 	if sample == "" {
 		t.Fatal("the README has no table with six Readies")
 	}
@@ -126,7 +126,9 @@ func TestYourFirstReadyEndsWithTheTableInTheReadme(t *testing.T) {
 	}
 	p.Press("2")
 	heading, rows, _ := strings.Cut(sample, "\n")
-	joinWords := func(text string) string { return strings.Join(strings.Fields(text), " ") }
+	joinWords := func(text string) string {
+		return strings.Join(strings.Fields(strings.ReplaceAll(text, "│", "")), " ")
+	}
 	for _, part := range []string{heading, rows} {
 		if !strings.Contains(joinWords(p.M.View()), joinWords(part)) {
 			t.Errorf("the README has\n%s\nbut the screen is\n%s", part, p.M.View())

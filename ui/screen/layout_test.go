@@ -25,7 +25,9 @@ func placesOnScreen(f *frame.Frame, w, h int) frame.Layout {
 	}
 	switch {
 	case l.Aside.Empty():
-		l.Panes[frame.FieldsPane].H += l.Panes[frame.StagesPane].H
+		if l.Panes[frame.StagesPane].Y != l.Foot.Y { // in the lower border, they take no row
+			l.Panes[frame.FieldsPane].H += l.Panes[frame.StagesPane].H
+		}
 		l.Panes[frame.StagesPane] = grid.Rect{}
 	case f.Tick != nil:
 		l.Aside, l.Panes[frame.FieldsPane] = l.Panes[frame.FieldsPane], l.Aside
@@ -110,7 +112,7 @@ func TestATimerCountsUpwardsEverywhere(t *testing.T) {
 	s.Shows("its election timer is at 1 of 16", "timer 0→1 of 16")
 	s.Lacks("1 of 16 ┃") // the timers have the count
 	s.Resize(80, 24)
-	s.Shows("─ 1 of 16 ┃")
+	s.Shows("▱ 1 of 16 ┃")
 	s.Resize(120, 35)
 	s.Press("1", ".")
 	s.Shows("── Timers · ", "election 2 of 16")

@@ -107,13 +107,16 @@ func (u *newcomer) look() {
 
 func withoutBlanks(s string) string { return strings.Join(strings.Fields(s), "") }
 
+// unwrapped returns a text without its blanks, and without the borders between its rows.
+func unwrapped(s string) string { return withoutBlanks(strings.ReplaceAll(s, "│", "")) }
+
 // offers reports whether the bottom line, the border of a dialog or a row of a menu has a key. The caption can offer Z.
 func (u *newcomer) offers(key string) bool {
 	if key == "Z" && strings.Contains(u.twin.M.status.Note, " Z ") {
 		return true
 	}
 	k := regexp.QuoteMeta(config.Shown([]string{key}))
-	inDialog := regexp.MustCompile(`╚═(.* )? (← )?` + k + ` \S|║  [▸ ] ` + k + `  \S`)
+	inDialog := regexp.MustCompile(`╰─(.* )? (← )?` + k + ` \S|│  [▸ ] ` + k + `  \S`)
 	return inDialog.MatchString(u.picture) || regexp.MustCompile(`(^| ) `+k+` \S`).MatchString(strings.Split(u.picture, "\n")[23])
 }
 
@@ -140,14 +143,14 @@ func (u *newcomer) press(keys ...string) {
 func (u *newcomer) reads(texts ...string) {
 	u.T.Helper()
 	for _, text := range texts {
-		if !strings.Contains(withoutBlanks(u.picture), withoutBlanks(text)) || u.twin.M.status.Error {
+		if !strings.Contains(unwrapped(u.picture), unwrapped(text)) || u.twin.M.status.Error {
 			u.T.Errorf("the picture has an error, or lacks %q:\n%s", text, u.picture)
 		}
 	}
 }
 
 var (
-	readyTitle  = regexp.MustCompile(`(?m)^──.*Ready (#\d+).*`)
+	readyTitle  = regexp.MustCompile(`(?m)^├──.*Ready (#\d+).*`)
 	nodeInTitle = regexp.MustCompile(`n\d`)
 )
 
@@ -155,7 +158,7 @@ var (
 func (u *newcomer) watchReadies() {
 	u.T.Helper()
 	idle := withoutBlanks(u.twin.M.T("The cluster is idle."))
-	for u.press(")"); !strings.Contains(withoutBlanks(u.picture), idle); u.press(")") {
+	for u.press(")"); !strings.Contains(unwrapped(u.picture), idle); u.press(")") {
 		title, caption := readyTitle.FindStringSubmatch(u.picture), u.twin.M.status.Note
 		if title == nil {
 			u.T.Fatalf("the picture has no Ready:\n%s", u.picture)

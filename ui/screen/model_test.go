@@ -57,7 +57,7 @@ func TestMembersAreShownWithTheirNames(t *testing.T) {
 
 func TestFirstScreenShowsTheMostImportantKeys(t *testing.T) {
 	s := open(t, 80, 24)
-	s.Shows("lab · seed 1", "n1 ▪ follower", "a Ready waits", ") goes to the next Ready", "? help", "q quit")
+	s.Shows("Cluster · seed 1", "n1 ▪ follower", "a Ready waits", ") goes to the next Ready", "? help", "q quit")
 }
 
 func TestAPutReachesAllNodes(t *testing.T) {

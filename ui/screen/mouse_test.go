@@ -124,7 +124,7 @@ func TestAClickOnAKeyPressesIt(t *testing.T) {
 		t.Errorf("a click on space makes %d steps, want 1", s.M.trace.newest()-before)
 	}
 	s.ClickAt(s.FindItem(frame.Item{Kind: frame.Press, Name: "put"}))
-	s.Shows("═ put ═", "esc close")
+	s.Shows("╭── put ─", "esc close")
 	s.Press("esc", "z")
 	s.Shows("z all panes")
 	s.ClickAt(s.FindItem(frame.Item{Kind: frame.Press, Name: "zoom"}))
@@ -136,7 +136,7 @@ func TestAClickOnAKeyPressesIt(t *testing.T) {
 		t.Errorf("a click on the tab of the events shows the view %v", s.M.page)
 	}
 	s.ClickAt(s.FindItem(frame.Item{Kind: frame.Press, Name: "help"}))
-	s.Shows("═ help ═", "keys to begin with")
+	s.Shows("╭── help ─", "keys to begin with")
 }
 
 func TestTheKeysOfADialogCanBeClicked(t *testing.T) {

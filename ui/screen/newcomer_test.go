@@ -65,8 +65,8 @@ func TestTheReadyOfATickLooksAsWhenItWasDone(t *testing.T) {
 	isField := regexp.MustCompile(`^(HardState|Entries|Messages|CommittedEntries|Snapshot) `)
 	fields := func(s *screen) (rows []string) {
 		for row := range strings.Lines(s.M.View()) {
-			if row = strings.TrimSpace(row); isField.MatchString(row) {
-				rows = append(rows, strings.TrimSpace(string([]rune(row + strings.Repeat(" ", 80))[:76])))
+			if row = strings.TrimLeft(row, "│ "); isField.MatchString(row) {
+				rows = append(rows, strings.Trim(string([]rune(row + strings.Repeat(" ", 80))[:76]), "│ \n"))
 			}
 		}
 		return rows

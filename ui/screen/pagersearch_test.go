@@ -93,7 +93,7 @@ func TestNextMatchAfterTheLastIsTheFirst(t *testing.T) {
 	if s.foundLine() != first || len(found) < 4 {
 		t.Errorf("after %d different lines, n is at %q; want at least 4, and then %q again", len(found), s.foundLine(), first)
 	}
-	s.Shows("n next match  esc close  ↓ down  y copy  / search ═") // no key is cut in the middle
+	s.Shows("n next match  esc close  ↓ down  y copy  / search ─") // no key is cut in the middle
 	s.Press("N", "n")
 	if s.foundLine() != first {
 		t.Errorf("N and then n lead to %q, want %q", s.foundLine(), first)

@@ -74,7 +74,7 @@ func TestNodesAndMessagesOfTheRingCanBeChosen(t *testing.T) {
 		t.Errorf("the messages in flight are %v, want the one to n2", left)
 	}
 	s.Press("z")
-	s.Shows("in flight · 1")
+	s.Shows("In flight · 1")
 }
 
 func TestWhereTheRingBegins(t *testing.T) {
@@ -146,7 +146,7 @@ func TestAClickOnTheReadyBesideATickGoesByReadies(t *testing.T) {
 }
 
 func TestARingWithoutLinesSaysWhy(t *testing.T) {
-	for script, says := range map[string]bool{"cluster nodes=4": true, "cluster nodes=3": false, "cluster nodes=4;settle;campaign 1;ready 1": false} {
+	for script, says := range map[string]bool{"cluster nodes=5": true, "cluster nodes=4": false, "cluster nodes=3": false, "cluster nodes=5;settle;campaign 1;ready 1": false} {
 		s := openCase(t, script)
 		s.Resize(80, 24)
 		if s.M.ring = true; strings.Contains(s.M.View(), "idle links not drawn") != says {

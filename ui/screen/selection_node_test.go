@@ -220,7 +220,7 @@ func TestTheViewsOfOneNodeShowTheFramedNode(t *testing.T) {
 		s.Press("1", key)
 		node := s.M.selected
 		seen[node] = true
-		for view, title := range map[string]string{"2": " of ", "7": "files of ", "9": "raftexample on "} {
+		for view, title := range map[string]string{"2": " of ", "7": "Files of ", "9": "raftexample on "} {
 			s.Press(view)
 			s.Shows(title + node.String())
 			s.frames(node, node)

@@ -139,7 +139,7 @@ func TestAClusterWithoutAQuorumIsNotCalledIdle(t *testing.T) {
 func TestAStageAtAnEarlierStepNamesTheWayToABranch(t *testing.T) {
 	s := openNarrated(t, electedScript+"tick 3\n")
 	s.Press("left", "alt+2", "s")
-	s.Shows("the command :stage 2 starts a branch here")
+	s.offersToRead("the command :stage 2 starts a branch here")
 }
 
 func TestTheFirstStepHasNoListOfStarts(t *testing.T) {

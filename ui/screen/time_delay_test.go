@@ -105,7 +105,7 @@ func TestALeaderThatHasSteppedDownSendsNoHeartbeats(t *testing.T) {
 	s := openRingToTick(t, "cluster seed=11 delay=1", "run 18 settled", "isolate 2", "run 25 settled", "heal")
 	s.Press(".", ".")
 	s.hasCaption("n2 has stepped down")
-	s.Shows("n1 → n2     MsgHeartbeat · arrived")
+	s.Shows("n1 → n2  MsgHeartbeat · arrived")
 	for range 2 {
 		s.Lacks("n2 → n1 n3", "── Hb")
 		s.Press(".")
@@ -173,10 +173,15 @@ func TestStepByHandNeverReturnsToTheClusterWithADelay(t *testing.T) {
 func TestAWarningMovesNothingInTheHeader(t *testing.T) {
 	for _, width := range []int{80, 120} {
 		s := open(t, width, 35, "cluster", "run 20")
-		calm, _, _ := strings.Cut(s.M.View(), "step ")
+		beforeStep := func() string { // the title is in the upper border of the picture
+			rows := strings.Split(s.M.View(), "\n")
+			header, _, _ := strings.Cut(rows[s.M.Layout().Header.Y], "step ")
+			return rows[0] + rows[1] + header
+		}
+		calm := beforeStep()
 		s.Do("isolate 3")
 		s.Shows("! n3 cannot commit")
-		if warned, _, _ := strings.Cut(s.M.View(), "step "); warned != calm {
+		if warned := beforeStep(); warned != calm {
 			t.Errorf("the header begins with %q, and had begun with %q", warned, calm)
 		}
 	}

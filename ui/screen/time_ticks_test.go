@@ -286,7 +286,7 @@ func TestSettledWorkIsNoNewsOfTheNextTick(t *testing.T) {
 	s.Lacks("MsgApp")
 	s.Press(",")
 	s.isAtTick(16, settled)
-	s.Shows("after tick 16", "commit 4→5")
+	s.Shows("After tick 16", "commit 4→5")
 }
 
 func TestTheBoxSaysThatPendingWorkHasTheNumberOfTheTickBefore(t *testing.T) {

@@ -26,7 +26,7 @@ func TestClickingAndDraggingOnTheTimelineGoesToAStep(t *testing.T) {
 		s.LeftButton(x, y, tea.MouseActionPress)
 		s.Status(fmt.Sprintf("goto %d", crash), "")
 		s.Shows(fmt.Sprintf("◀ step %d of %d", crash, newest), "n1 ✗ crashed")
-		s.LeftButton(x-20, y, tea.MouseActionMotion)
+		s.LeftButton(x-10, y, tea.MouseActionMotion)
 		if s.M.at >= crash || s.M.at == 0 {
 			t.Errorf("after dragging to the left, the screen shows step %d, want one between 0 and %d", s.M.at, crash)
 		}

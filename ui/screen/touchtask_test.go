@@ -130,7 +130,7 @@ func TestASecondClickOffersTheMovesOfATask(t *testing.T) {
 	s := taskOnPhone(t, taskOfATeacher(t), 1)
 	s.M.appearance.touch = false
 	for range 2 {
-		s.Lacks("═ n2 ═")
+		s.Lacks("╭── n2 ─", "esc close")
 		s.ClickAt(s.FindItem(frame.Item{Kind: frame.Node, Node: 2}))
 	}
 	s.Click("campaign")

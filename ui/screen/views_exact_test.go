@@ -118,9 +118,9 @@ func TestEnterExplainsAFieldOfTheExactReady(t *testing.T) {
 	s.Press("esc", "esc")
 	s.Lacks("LogTerm")
 	s.Press("i", "enter")
-	s.Shows("═ Ready #6 of n1 ═", "cause", ":goto")
+	s.Shows("╭── Ready #6 of n1 ─", "cause", ":goto")
 	s.Press("esc", "tab", "enter")
-	s.Shows("═ n2")
+	s.Shows("╭── n2")
 }
 
 func TestEnterOpensTheExactReadyWhereItOpenedTheDialog(t *testing.T) {
@@ -131,7 +131,7 @@ func TestEnterOpensTheExactReadyWhereItOpenedTheDialog(t *testing.T) {
 	s.Press("esc", "2", "enter")
 	s.Shows("LogTerm:2 Index:4")
 	s.Press("2") // the pane has hidden the table
-	s.Shows("━─ tick Ready")
+	s.Shows("╭── tick Ready")
 	s.Click("Messages         MsgApp")
 	s.Press("enter")
 	s.Shows("▸✓ Messages")
@@ -251,7 +251,7 @@ func TestALessonHasTheSameKeyForTheExactReady(t *testing.T) {
 	s.Press("i")
 	s.Shows("LogTerm:2 Index:4", "i close")
 	s.Press("down", "enter")
-	s.Shows("═ SoftState of Ready #6")
+	s.Shows("╭── SoftState of Ready #6")
 	s.Press("esc", "i")
 	s.Lacks("LogTerm")
 	s.Press("?")

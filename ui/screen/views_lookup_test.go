@@ -45,7 +45,7 @@ func TestFilesAreReadWhenTheyAreShown(t *testing.T) {
 	s.Shows("2/5 x=1")
 	s.Press("l")
 	s.checkFiles(2)
-	s.Shows("files of n2")
+	s.Shows("Files of n2")
 	s.Do("crash 2")
 	s.checkFiles(2)
 	s.Shows("n2 is down; a restart (R) recovers")

@@ -282,10 +282,10 @@ func TestBothKindsOfCodeGetTheRemarkAboutANewSnapshot(t *testing.T) {
 }
 
 func TestABoxShowsThatHiddenEntriesAreCompacted(t *testing.T) {
-	s := open(t, 80, 24, "cluster nodes=4", "settle", "campaign 1", "settle", "put x 1", "put x 2", "settle")
+	s := open(t, 80, 24, "cluster nodes=4 catchup=7", "settle", "campaign 1", "settle", "put x 1", "put x 2", "put x 3", "put x 4", "settle")
 	s.Lacks("░")
 	s.Do("snapshot 1")
-	s.Shows("3…  ░▐")
+	s.Shows("3░▐")
 }
 
 func TestTheSelectedCallOpensAlsoWhileAReadyWaits(t *testing.T) {

@@ -22,7 +22,7 @@ func openTable(t *testing.T, more ...string) *screen {
 // requireRow fails unless a Ready is the highlighted row, and is in the box.
 func requireRow(t *testing.T, s *screen, node string, number int) {
 	t.Helper()
-	if !regexp.MustCompile(fmt.Sprintf(`(?m)^▸[ \d✗±]*%s #%d `, node, number)).MatchString(s.M.View()) {
+	if !regexp.MustCompile(fmt.Sprintf(`(?m)^│▸[ \d✗±]*%s #%d `, node, number)).MatchString(s.M.View()) {
 		t.Fatalf("%s #%d is not highlighted:\n%s", node, number, s.M.View())
 	}
 	s.Shows(fmt.Sprintf("Ready #%d of %s", number, node))

@@ -46,6 +46,7 @@ func TestWithWhichLevelTheRingBegins(t *testing.T) {
 func placesOfViewOne(s *screen) string {
 	l := s.M.Layout()
 	plan, _ := ringlayout.Fit(l.Ring)
+	plan.Logs.Y = l.Ring.Divide().Logs.Y // with numbers, its first row is the border
 	if l.Screen.W > frame.FullWidth || l.Screen.H > frame.FullHeight {
 		plan.Logs = grid.Rect{}
 	}
@@ -110,7 +111,7 @@ func TestALongCaptionCoversNeitherANodeNorTheTitleOfTheReady(t *testing.T) {
 		f := s.M.Frame()
 		f.Status, f.NeedsWholeCaption = frame.Status{Note: strings.Repeat("A long text. ", 15) + "Its end.", Explains: explains}, true
 		text := scene.Draw(f, 80, 24).Render(grid.Plain())
-		if strings.Count(text, "╰") != 2 || !regexp.MustCompile(`Its end. *\n── Ready #`).MatchString(text) || !strings.Contains(text, "   Snapshot ") {
+		if strings.Count(text, "╰─ term 2") != 2 || !regexp.MustCompile(`Its end. *│\n├── Ready #`).MatchString(text) || !strings.Contains(text, "   Snapshot ") {
 			t.Errorf("something is covered:\n%s", text)
 		}
 	}

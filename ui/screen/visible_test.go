@@ -27,9 +27,9 @@ func TestEveryClusterHasItsReadyLogsAndTimersAt80x24(t *testing.T) {
 		s := open(t, 80, 24, fmt.Sprintf("cluster nodes=%d", nodes), "settle", "tick 2", "campaign 1", "ready 1")
 		s.Shows("HardState", "SoftState", "MsgVote ●", "votes", "▐1")
 		if nodes <= 3 {
-			s.Shows("election", "━─", "1 of 17")
+			s.Shows("election", "▰▱", "1 of 17")
 		} else {
-			s.Shows("timer ━─")
+			s.Shows("timer ▰▱")
 		}
 		s.Do("violate no-fsync on 2")
 		s.Press("esc")
