@@ -51,7 +51,7 @@ var Settings = []Setting{
 	{"view", "the view that is shown first", strings.Join(frame.ViewNames(), ", "), `"ring"`, func(c *Config, v any) error {
 		return oneOf(&c.View, v, frame.ViewNames())
 	}},
-	{"numbers", "begin each ring with or without raft's numbers; with auto, Explore a cluster, Tick by tick, the lab for curl and most examples lack them", `true, false or "auto"`, `"auto"`, func(c *Config, v any) error {
+	{"numbers", "begin each ring with or without raft's numbers; with auto, Explore a cluster, the lab for curl and most examples lack them", `true, false or "auto"`, `"auto"`, func(c *Config, v any) error {
 		return setEither(&c.Numbers, &c.NoNumbers, v)
 	}},
 	{"speed", "the speed of playing at the start; 1 is about four steps per second", "0.25, 0.5, 1, 2 and so on up to 64", "1", setSpeed},

@@ -270,3 +270,25 @@ func TestThePlainThemeUnderlinesWordsAndNoWall(t *testing.T) {
 		}
 	}
 }
+
+// Logs that diverge usually have terms that are one or two apart.
+func TestCommittedEntriesOfCloseTermsLookDifferent(t *testing.T) {
+	const least = 10
+	for name, look := range map[string]*grid.Look{"dark": Dark, "light": Light} {
+		for _, profile := range richProfiles {
+			tint := func(term uint64) string {
+				fill, _ := TermTile(term)
+				c := look.Specs[fill].Bg
+				if profile == termenv.ANSI256 && c.Xterm != 0 {
+					return termenv.ANSI256Color(c.Xterm).String()
+				}
+				return termenv.ConvertToRGB(profile.Color(c.Hex)).Hex()
+			}
+			for _, terms := range [][2]uint64{{1, 2}, {1, 3}, {2, 3}, {2, 4}, {3, 4}, {3, 5}, {4, 5}, {5, 6}, {6, 7}} {
+				if d := distance(parse(t, tint(terms[0])).linear(), parse(t, tint(terms[1])).linear()); d < least {
+					t.Errorf("%s, %s: the terms %v have the distance %.1f", name, profile.Name(), terms, d)
+				}
+			}
+		}
+	}
+}

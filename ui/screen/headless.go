@@ -38,7 +38,7 @@ func NewHeadless(o Options, width, height int) (Headless, error) {
 	if err := m.applyAppearance(o.Appearance); err != nil {
 		return Headless{}, err
 	}
-	m.hidesNumbers = !o.startsWithNumbers()
+	m.hidesNumbers, m.hasPlainLanes = !o.startsWithNumbers(), o.byTicks
 	m.start()
 	return Headless{m}, nil
 }

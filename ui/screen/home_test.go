@@ -549,3 +549,12 @@ func TestAScreenRefusesWhatNeedsAMissingFeature(t *testing.T) {
 	s.Enter("open n1.log")
 	s.Shows("cannot read the files")
 }
+
+func TestTickByTickHasTheNumbersAndPlainWordsOnItsLanes(t *testing.T) {
+	p := openAtHome(t, 120, 35)
+	p.Press("down", "down", "down", "enter")
+	for i := 0; i < 20 && !strings.Contains(p.M.View(), "candidate"); i++ {
+		p.Press(".")
+	}
+	p.Shows("vote for me?", "MsgVote", "commit applied", "# simpler")
+}

@@ -18,6 +18,8 @@ type selection struct {
 	ring bool
 	// hidesNumbers is the level of the ring. A step of a lesson chooses its level, unless the reader sets lessonHasNumbers.
 	hidesNumbers, lessonHasNumbers bool
+	// hasPlainLanes is Frame.PlainLanes.
+	hasPlainLanes bool
 	// zoom is set while the pane in focus fills the view.
 	zoom bool
 	// focus has the pane of each view that gets the arrow keys, frame.NoPane for the main one.

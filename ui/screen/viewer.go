@@ -66,6 +66,7 @@ func (v *viewer) content() *frame.Frame {
 		Page:       v.page,
 		Ring:       v.ring,
 		Level:      v.level(),
+		PlainLanes: v.hasPlainLanes,
 		Focus:      v.pane(),
 		Cursors:    v.cursors,
 		Tops:       v.tops,

@@ -7,7 +7,7 @@ import (
 
 // This file chooses between the ring with numbers and the ring without them.
 
-// startsWithNumbers reports the level of a new screen. Whoever only watches, or goes by ticks, gets no numbers, unless the configuration fixes
+// startsWithNumbers reports the level of a new screen. Whoever only watches gets no numbers, unless the configuration fixes
 // the level.
 func (o Options) startsWithNumbers() bool {
 	switch {
@@ -16,7 +16,7 @@ func (o Options) startsWithNumbers() bool {
 	case o.example != nil:
 		return o.example.isAboutNumbers()
 	}
-	return !o.electsFirst && !o.byTicks
+	return !o.electsFirst
 }
 
 // isAboutNumbers reports whether an example shows what the timers count.

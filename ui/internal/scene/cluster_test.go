@@ -70,7 +70,7 @@ func TestALargeScreenAddsTheTableAndTheDisks(t *testing.T) {
 func TestABoxSaysWhichEntriesAreNotSaved(t *testing.T) {
 	for commands, want := range map[string]string{
 		"put x 1":                 "4  5 not saved",
-		"put x 1;put y 2":         "4  5…6 not saved",
+		"put x 1;put y 2":         "index 5…6 not saved",
 		"put x 1;stage 3;put y 2": "6 not saved",
 		// The WAL of n3 has another entry 5.
 		"isolate 3;put x 1;ready 3;until leader == 2;settle;heal;until entry(3, 5).term == 3": "4  5 not saved",

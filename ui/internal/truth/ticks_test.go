@@ -367,7 +367,7 @@ func (s *statement) acknowledgesInTick(followers []view.NodeID, leader view.Node
 
 func tickRowChecks() checks {
 	return checks{
-		"appended %s": fact(func(s *statement) bool {
+		"appended %s (%s)": fact(func(s *statement) bool {
 			index := indexesIn(s.text(0)).First
 			return s.subject().Log.Last() == index && s.anyStepOfTick(s.id, func(_ *view.Step, was, now *view.Node) bool {
 				return isUp(was) && was.Log.Term(index) != now.Log.Term(index)

@@ -28,6 +28,9 @@ func drawPages(f *frame.Frame, c grid.Canvas, rows int) {
 			sign, style = paint.In(paint.AccentStrong, "▸ "), paint.Strong
 		}
 		paint.Write(c, 1, y, c.W()-1, sign, paint.In(style, cmp.Or(title, "…")))
+		if title == "" && first+y >= l.Number { // one row stands for all hidden titles
+			return
+		}
 	}
 }
 

@@ -52,7 +52,7 @@ func (s *Summary) Changes(r *Row) (all []Change) {
 }
 
 // maxRowData is the number of columns for the content of an entry in a row.
-const maxRowData = 12
+const maxRowData = 9
 
 // replication tells of a new last entry that is not committed yet. If the row has no other news, it also tells of a
 // rejection or an acknowledgement. It returns nil for nothing.
@@ -64,7 +64,8 @@ func (r *Row) replication(isAlone bool) *say.Text {
 	e := n.Log.Entry(n.Log.Last())
 	switch isNew := e != nil && e.Index > n.Commit && e.Term != was.Log.Term(e.Index); {
 	case isNew:
-		return say.New("appended %s", notation.Writer{}.SayEntry(e, maxRowData))
+		w := notation.Writer{}
+		return say.New("appended %s (%s)", w.Position(e.Term, e.Index), say.Cut(w.SayContent(e), maxRowData))
 	case !isAlone:
 	case r.hasRejected:
 		return say.New("rejected a MsgApp")

@@ -176,7 +176,7 @@ func TestARowHasTheChangesAndRaftsComparison(t *testing.T) {
 		{withCheck + "run 5", 3, "sent heartbeats, passed its quorum check", "electionElapsed 10 ≥ electionTimeout 10, heartbeatElapsed 1 ≥ heartbeatTimeout 1"},
 		{withCheck + "isolate 3; run 15", 3, "leader→follower, timer 0 of 16", "electionElapsed 10 ≥ electionTimeout 10"},
 		{"settle; timeout 1 15; timeout 2 15; run 15", 1, "timeout→candidate→follower, term 1→2, outvoted, timer 0 of 17", "electionElapsed 15 ≥ randomizedElectionTimeout 15"},
-		{led + "link all delay=1; put x 1; run 1 settled", 1, "appended the entry 2/5 (x=1), timer 1→0", "electionElapsed 1 < randomizedElectionTimeout 17"},
+		{led + "link all delay=1; put x 1; run 1 settled", 1, "appended 2/5 (x=1), timer 1→0", "electionElapsed 1 < randomizedElectionTimeout 17"},
 		{"cluster delay=1; run 17 settled", 3, "candidate→leader", "electionElapsed 2 < randomizedElectionTimeout 17"},
 		{led + "stall 1 5; run 2", 1, "stalled", ""},
 		{led + "crash 1; run 1", 1, "", ""},

@@ -104,7 +104,10 @@ func (p *picture) listLossWords(t *trip) (forms []string) {
 
 // hasPlainWords reports whether the lanes lack raft's names. They have them in a lesson that has introduced these.
 func (p *picture) hasPlainWords() bool {
-	return !p.hasNumbers() && (p.Lesson == nil || isPlain(p.Frame))
+	if p.Lesson == nil {
+		return !p.hasNumbers() || p.PlainLanes
+	}
+	return !p.hasNumbers() && isPlain(p.Frame)
 }
 
 // couldPassForVote reports whether a message rejects a MsgApp in a ring that also shows an election.
