@@ -26,7 +26,7 @@ var Table = []Sign{
 	{"✗", "x", "", "it has failed: down, refused, lost, in conflict or violated"},
 	{"→  ←  ↔", ">  <  -", "", "to, from, and both ways: n1→n2 is to n2, and 6→5 is from 6 to 5"},
 	{"–  ·", "-  .", "", "nothing is here: no value, vote, entry or member, or a gap in a line"},
-	{"╭─┬─╮ ╰─┴─╯", "+-+-+", `[┬┴]`, "the frames of the panes; the arrow keys select in the lit one"},
+	{"╭─┬╮├┼┤╰┴╯│╂", "+-++++++++|+", "", "thin lines are borders and ways, which can turn and cross others"},
 
 	// Further signs of logs, timers and members.
 	{"◷", "t", "", "the election timer, in a small box"},
@@ -77,7 +77,6 @@ var Table = []Sign{
 	{"━━━──", "===--", `━●|●──|━━`, "the timeline, heavy up to the shown step; click it to go there"},
 	{"███", "###", "", "the votes of a class for an answer"},
 	{"◉", "@", "", "the run pauses at this; a watch also shows its value"},
-	{"╭─┬╮├┼┤╰┴╯│╂", "+-++++++++|+", "", "thin lines are borders and ways, which can turn and cross others"},
 	{"╔╦╗╠╬╣╚╩╝", "+++++++++", "", "the corners of a wall, or of a dialog"},
 
 	// Short words.
