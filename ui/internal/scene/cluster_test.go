@@ -147,7 +147,7 @@ func TestAnItemThatALessonMarksAppears(t *testing.T) {
 func TestThePromptLeavesTheCaptionVisible(t *testing.T) {
 	f := answering(t)
 	f.Status, f.Prompt = frame.Status{Note: "the caption", Explains: true}, &frame.Prompt{}
-	column(t, usual(f), `(?s)the caption.*node.Advance\(\).*╯\n :`)
+	column(t, usual(f), `(?s)the caption.*node.Advance\(\).*\n╰ : +╯\n`)
 }
 
 func TestWithAsyncTheLanesTakeThePlaceOfTheLoop(t *testing.T) {
