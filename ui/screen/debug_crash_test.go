@@ -104,7 +104,7 @@ func opensAStopDuringAMotion(s *screen) {
 	s.Press("r")
 	s.Do("goto 3")
 	s.Press("1", ")")
-	s.Shows("variables before line")
+	s.Shows("Variables before line")
 }
 
 func showsANodeThatHasNeverStarted(s *screen) {

@@ -70,7 +70,7 @@ func TestTheLoopMarksTheInnerLinesThatHaveRun(t *testing.T) {
 // walksAt fails unless the walk is on a node, and marks a line that begins with some code.
 func (s *screen) walksAt(node, code string) {
 	s.T.Helper()
-	s.showsCode(node+" · ", "▶ "+code, "variables before line")
+	s.showsCode(node+" · ", "▶ "+code, "Variables before line")
 }
 
 func offersTheWalk(s *screen) {
@@ -91,7 +91,7 @@ func goesOverOutAndBack(s *screen) {
 	s.Shows("main › parseCluster", "main calls parseCluster.")
 	s.Press("E", "z")
 	s.showsCode("▶ peerPort, err :=")
-	s.Lacks("variables before")
+	s.Lacks("Variables before")
 	s.Press("z", "K")
 	s.walksAt("n1", "return types.MustNewURLs")
 	s.Press("X", "X", "X", "X", "X", "X")
@@ -120,7 +120,7 @@ func leadsToACall(s *screen) {
 	s.walksAt("n1", "func fillStorage(")
 	s.Shows("constants and values of libraries: ")
 	s.Lacks("keptEntries -1")
-	s.Click("variables before")
+	s.Click("Variables before")
 	s.Shows("appliedIndex = 0", "keptEntries = -1")
 }
 
