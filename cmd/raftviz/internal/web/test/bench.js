@@ -46,14 +46,14 @@ async function keys() {
   const page = await open();
   await shows(page, /\d+ lessons/);
   for (const steps of [1000, 10_000]) {
-    await run(page, `until step == ${steps}`, new RegExp(`^.*step ${steps}`));
+    await run(page, `until step == ${steps}`, new RegExp(`step ${steps} +tick`));
     const times = [];
     for (let i = 1; i <= 300; i++) {
       await page.evaluate((step) => {
         globalThis.drawn = new Promise((resolve) => addEventListener("keydown", ({ timeStamp }) => {
           const rows = document.querySelector(".xterm-rows");
           new MutationObserver((_, observer) => {
-            if (!rows.firstChild.textContent.includes(step)) return;
+            if (!rows.textContent.includes(`step ${step}  `)) return;
             observer.disconnect();
             setTimeout(() => resolve(performance.now() - timeStamp)); // after the paint
           }).observe(rows, { childList: true, subtree: true });

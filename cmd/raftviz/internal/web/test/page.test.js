@@ -66,7 +66,7 @@ test("a link opens the same step and view for somebody else, in a frame of anoth
   await run(page, "goto 90", /step 90 of/);
   await page.keyboard.press("3");
   const top = (screen) => screen.split("\n").slice(0, 12).join("\n");
-  const before = top(await shows(page, /▸ logs /));
+  const before = top(await shows(page, /╭── Logs ─/));
   await press(page, "share");
   await shows(page, /copied \d+ bytes/);
   const link = await page.evaluate(() => navigator.clipboard.readText());
@@ -105,11 +105,11 @@ test("dropped and chosen logs open the report, and nothing leaves the page", asy
   page.context().on("request", (request) => requests.push(request.url()));
   served.length = 0;
   await drop(page, logs);
-  await shows(page, /raftviz +recording[^]*gamma/);
+  await shows(page, /raftviz .* recording *\n╭── Report ─[^]*gamma/);
   await page.keyboard.press("q");
   await shows(page, home);
   await page.setInputFiles("#files", logs);
-  await shows(page, /raftviz +recording[^]*gamma/);
+  await shows(page, /raftviz .* recording *\n╭── Report ─[^]*gamma/);
   assert.deepEqual(requests, []);
   for (const scope of [page, page.workers()[0]]) await assert.rejects(scope.evaluate((url) => fetch(url), address), /Failed to fetch/);
   assert.deepEqual(served, []);
@@ -129,7 +129,7 @@ for (const [from, url] of [["a host", address], ["a disk", `file://${root}/dist/
     const page = await atHome(url);
     for (const give of [() => drop(page, [folder]), () => page.setInputFiles("#folder", folder)]) {
       await give();
-      const screen = await shows(page, /raftviz +recording/);
+      const screen = await shows(page, /raftviz .* recording *\n╭── Report ─/);
       for (const name of ["alpha", "beta", "gamma"]) assert.match(screen, new RegExp(name));
       await page.keyboard.press("q");
       await shows(page, home);
@@ -143,15 +143,15 @@ test("logs that are dropped while the program loads open after that", async () =
   await page.goto(address);
   await drop(page, logs);
   await (await download).continue();
-  await shows(page, /raftviz +recording[^]*gamma/);
+  await shows(page, /raftviz .* recording *\n╭── Report ─[^]*gamma/);
 });
 
 test("a button closes a menu, and leaves the cluster behind it as it is", async () => {
   const page = await atHome();
   await page.keyboard.type("j\r");
-  await shows(page, /═ the course ═/);
+  await shows(page, /╭── the course ─/);
   await press(page, "step");
-  await shows(page, /^(?![^]*═ the course ═)[^]*Explore a cluster/);
+  await shows(page, /^(?![^]*╭── the course ─)[^]*Explore a cluster/);
   await press(page, "step");
   await shows(page, /step 0 +tick/);
   await press(page, "step");
@@ -231,9 +231,9 @@ test("the keys for ticks elect a leader, and go back", async () => {
   await page.keyboard.press("Escape");
   await shows(page, /step 0 +tick/);
   await page.keyboard.type(".".repeat(15));
-  await shows(page, /n3 has won the election[^]*timers · tick 15/);
+  await shows(page, /n3 has won the election[^]*Timers · tick 15/);
   await page.keyboard.press(",");
-  await shows(page, /timers · tick 14/);
+  await shows(page, /Timers · tick 14/);
 });
 
 test("taps, swipes, buttons, pasting, the size and the theme reach the program", async () => {
@@ -284,7 +284,7 @@ test("new emoji have two cells, and a narrower window keeps nothing of the old r
   const right = (label) => page.locator(".xterm-rows > div", { hasText: label }).first().evaluate((row) => row.lastChild.getBoundingClientRect().right);
   assert.ok(Math.abs((await right("🫠")) - (await right("applied"))) < 4);
   await page.setViewportSize({ width: 800, height: 770 });
-  assert.equal((await shows(page, /^ lab · /)).match(/✓ safe/g).length, 1); // only a wide header begins with "raftviz"
+  assert.equal((await shows(page, /^╭.{78,98}╮$/m)).match(/✓ safe/g).length, 1); // the frame has the new width
 });
 
 test("all test scripts give the JSON of the native program", async () => {

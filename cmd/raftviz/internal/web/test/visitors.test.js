@@ -125,21 +125,21 @@ test("taps solve a task on a phone, and change the view", async () => {
   await shows(page, /have two leaders[^]*0 moves/);
   await page.getByRole("button", { name: "lesson" }).waitFor();
   await isAccessible(page);
-  await choose(/^ ?n1( ★.*| ?)$/, /═ n1 ═/);
-  await choose(/faults …/, /═ faults ═/);
+  await choose(/^ ?n1( ★.*| ?)$/, /╭── n1 ─{10}/);
+  await choose(/faults …/, /╭── faults ─/);
   await choose(/partition the network/, /○ n1/);
   await choose(/○ n1/, /✓ n1/);
   await choose(/○ n2/, /partition 1,2 \| 3,4,5/);
   await choose(/^ *done *$/, /1 move · faults left: 0/);
   await button("actions");
-  await shows(page, /═ actions ═/);
-  await choose(/n4 …/, /═ n4 ═/);
+  await shows(page, /╭── actions ─/);
+  await choose(/n4 …/, /╭── n4 ─{10}/);
   await choose(/^ *campaign *$/, /2 moves/);
   await button("settle");
   await shows(page, /Solved in 3 moves/);
   await button("view");
-  await shows(page, /═ view ═/);
-  await choose(/^ *logs *$/, /▸ logs /);
+  await shows(page, /╭── view ─/);
+  await choose(/^ *logs *$/, /▸ Logs /);
 });
 
 test("a finger asks what breaks, and moves a call of the loop", async () => {
@@ -163,15 +163,15 @@ test("a tap on a node moves the heavy frame, and the actions and the buttons fol
   const button = (name) => page.getByRole("button", { name, exact: true }).tap();
   await shows(page, /╭n1 .*┏n2 [^]*Ready #5 of n2/);
   await tap(page, /^n1 /, fingerHeight);
-  await shows(page, /┏n1 .*╭n2 [^]*═ n1 ═[^]*crash 1/);
+  await shows(page, /┏n1 .*╭n2 [^]*╭── n1 ─{10}[^]*crash 1/);
   await tap(page, /tick/); // beside the menu
   await shows(page, /┏n1 [^]*Ready #5 of n1/);
   await button("view");
-  await shows(page, /═ view ═[^]*\bn1\b/);
+  await shows(page, /╭── view ─[^]*\bn1\b/);
   await button("step"); // it only closes the menu
-  await shows(page, /^(?![^]*═ view ═)/);
+  await shows(page, /^(?![^]*╭── view ─)/);
   await tap(page, /^n1 /, fingerHeight);
-  await shows(page, /═ n1 ═/);
+  await shows(page, /╭── n1 ─{10}/);
   await tap(page, /^[ ▸]*crash *$/);
   await shows(page, /┏n1 crashed/);
   await button("step"); // the schedule chooses its node
