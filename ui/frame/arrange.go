@@ -290,9 +290,6 @@ func arrangeKeyValue(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
 	panes[StoresPane], panes[OperationsPane] = above(body, rows)
 }
 
-// recoveryRows is the height that a wide screen needs for the recoveries after a crash and after a power loss.
-const recoveryRows = 27
-
 // arrangeDisk shows the selected node's files, and what a restart would recover. A large screen
 // has the calls of the Ready that writes the files, too.
 func arrangeDisk(body grid.Rect, _ needs, panes *[Panes]grid.Rect) {
@@ -300,10 +297,9 @@ func arrangeDisk(body grid.Rect, _ needs, panes *[Panes]grid.Rect) {
 		panes[FilesPane], panes[RecoveryPane] = above(body, body.H*2/3)
 		return
 	}
-	isWide := body.W >= minBands
 	panes[FilesPane], body = beside(body, body.W*5/8)
-	if body.H >= largePage || isWide && body.H > recoveryRows+LoopRows {
-		body, panes[SourcePane] = above(body, max(body.H/2, recoveryRows))
+	if body.H >= largePage {
+		body, panes[SourcePane] = above(body, body.H/2)
 	}
 	panes[RecoveryPane] = body
 }

@@ -36,7 +36,8 @@ func (s *Screen) lessonReadyRows(height int) (fields, stages int) {
 	const pictureAndCaption = usualBoxHeight + usualArrows + 1
 	switch spare := height - pictureAndCaption; {
 	case spare <= partRows && s.hasStagesBelowRing(height):
-		return clamp(height-1-minRingHeight-stagesRow, usualParts, partRows), stagesRow
+		ring := minRingHeight + rowIf(!s.Presented || !s.hasFrames()) // and its title or its caption; on a slide, the ring gives that row
+		return clamp(height-ring-stagesRow, usualParts, partRows), stagesRow
 	case spare >= partRows:
 		return clamp(height-s.roomyPicture()-usualCaption-s.stageRows(), partRows, spacedParts), min(spare-partRows, s.stageRows())
 	case s.NeedsReady && s.hasRing():

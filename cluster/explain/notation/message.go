@@ -139,7 +139,8 @@ func (w Writer) Details(m *view.Message) []string {
 	switch {
 	case m.Partial:
 	case m.Type == raftpb.MsgVote, m.Type == raftpb.MsgPreVote:
-		return []string{w.phrase("term %d, last entry %s", m.Term, w.Position(m.LogTerm, m.Index)), w.phrase("term %d", m.Term)}
+		last := w.Position(m.LogTerm, m.Index)
+		return []string{w.phrase("term %d, last entry %s", m.Term, last), w.phrase("term %d, last %s", m.Term, last), w.phrase("term %d", m.Term)}
 	case m.Type == raftpb.MsgHeartbeat:
 		return []string{commit}
 	case m.Type == raftpb.MsgAppResp && m.Reject && m.Index > 0:
@@ -155,7 +156,11 @@ func (w Writer) Details(m *view.Message) []string {
 		widths := []int{longPayload + positionWidth, shortPayload + positionWidth, shortPayload, positionWidth}
 		entries := say.Each(widths, func(width int) string { return w.Carried(m.Entries, width).String() })
 		after := w.phrase("%s after %s", entries[0], w.Position(m.LogTerm, m.Index))
-		return slices.Compact(append([]string{after + w.phrase(", ") + commit, after}, w.addPositionToRange(entries, m)...))
+		forms := []string{after + w.phrase(", ") + commit, after}
+		if e := &m.Entries[0]; len(m.Entries) == 1 && isNoOp(e) { // its content says less than its predecessor
+			forms = append(forms, w.phrase("%s after %s", w.Position(e.Term, e.Index), w.Position(m.LogTerm, m.Index)))
+		}
+		return slices.Compact(append(forms, w.addPositionToRange(entries, m)...))
 	}
 	return w.Payload(m)
 }

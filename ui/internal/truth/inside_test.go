@@ -31,7 +31,7 @@ func init() {
 func speakOfInside(m *moment) {
 	for _, id := range m.nodesOfPanes() {
 		f := m.frameWithoutFiles(frame.InsidePage, id)
-		m.judgeDrawing(topic{asked: fmt.Sprint("view inside of ", id), id: id}, drawing{}, 101, 100, func(c grid.Canvas) { inside.Draw(f, c) })
+		m.judgeDrawing(topic{asked: fmt.Sprint("view inside of ", id), id: id}, drawing{}, 100, 100, func(c grid.Canvas) { inside.Draw(f, c) })
 		if m.lab.Settings().Async { // the view has no names to select
 			return
 		}

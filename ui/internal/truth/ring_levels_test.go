@@ -125,7 +125,8 @@ func (p ringPicture) isTrueNumber(n *view.Node, name, cell string) bool {
 		return p.isTrueCount(n, cell)
 	case "progress", "match", "next", "inflight", "RecentActive":
 		named := ringOwner.FindStringSubmatch(p.panePicture.String())
-		if stars := ringStar.FindAllStringSubmatch(p.panePicture.String(), -1); named == nil && len(stars) == 1 {
+		stars := ringStar.FindAllStringSubmatch(p.panePicture.String(), -1) // a node without a box has its star twice
+		if stars = slices.CompactFunc(stars, func(a, b []string) bool { return a[1] == b[1] }); named == nil && len(stars) == 1 {
 			named = stars[0]
 		}
 		if named == nil {

@@ -3,6 +3,7 @@ package timeline
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"raftviz/cluster/explain/moment"
@@ -137,4 +138,16 @@ func TestInChinese(t *testing.T) {
 		frametest.OnlyTerms(t, lang.Chinese.Say(row[1]))
 	}
 	check(t, frametest.Of(t, frame.ClusterPage, branched...), 120, 1)
+}
+
+func TestTheDotIsNeverBeforeTheLabelOfItsTerm(t *testing.T) {
+	f := frametest.Of(t, frame.ClusterPage, "cluster", "settle", "campaign 1", "settle", "run 5")
+	for f.At = 0; f.At <= f.Newest; f.At++ {
+		g := grid.New(34, 1)
+		Draw(f, g.Canvas())
+		line := g.Render(grid.Plain())
+		if _, after, _ := strings.Cut(line, "●"); f.Summary.TermAt(f.At) == 2 && strings.Contains(after, "term 2") {
+			t.Fatalf("step %d is in term 2, but the timeline is %q", f.At, line)
+		}
+	}
 }
