@@ -83,7 +83,7 @@ func drawTopBar(f *frame.Frame, c grid.Canvas, l *frame.Layout) (isDescribed boo
 	labels, x := tabLabels(f, f.Ring && (l.Ring.Nodes > 0 || f.Page != frame.ClusterPage || f.HasExact())), 1
 	width, gap := 0, 2
 	for _, label := range labels {
-		width += paint.Width(label) + gap
+		width += paint.Width(label[:]) + gap
 	}
 	if c.W() < wideTabs {
 		width, gap = width-len(labels), 1
@@ -120,22 +120,26 @@ func drawTopBar(f *frame.Frame, c grid.Canvas, l *frame.Layout) (isDescribed boo
 // wideTabs is the screen width that the tabs need for their usual gaps, and for the key of a zoomed pane.
 const wideTabs = 92
 
+// tabLabel is the key of a view, a blank, and its name.
+type tabLabel [3]paint.Piece
+
 // tabLabels returns the names of the views with their keys. hasRing is set if the first one is the ring.
-func tabLabels(f *frame.Frame, hasRing bool) (labels [][]paint.Piece) {
+func tabLabels(f *frame.Frame, hasRing bool) []tabLabel {
+	labels := make([]tabLabel, 0, frame.Pages)
 	for i, p := range frame.PagesOf(f.Recorded()) {
 		name := f.T(p.String())
 		if p == frame.ClusterPage && hasRing {
 			name = f.T("ring")
 		}
-		labels = append(labels, []paint.Piece{paint.In(paint.Accent, f.Key(keyaction.View(p).Name(), strconv.Itoa(i+1))), paint.Label(" " + name)})
+		labels = append(labels, tabLabel{paint.In(paint.Accent, f.Key(keyaction.View(p).Name(), strconv.Itoa(i+1))), paint.Label(" "), paint.Label(name)})
 	}
 	return labels
 }
 
 // drawTabs draws the tabs from column x on, and returns the place of the active one.
-func drawTabs(f *frame.Frame, c grid.Canvas, x, gap int, labels [][]paint.Piece) (active grid.Rect) {
+func drawTabs(f *frame.Frame, c grid.Canvas, x, gap int, labels []tabLabel) (active grid.Rect) {
 	for i, p := range frame.PagesOf(f.Recorded()) {
-		end := paint.Write(c, x, 0, c.W(), labels[i]...)
+		end := paint.Write(c, x, 0, c.W(), labels[i][:]...)
 		if p == f.Page {
 			active = grid.Rect{X: x - 1, W: end - x + 2, H: 1}
 		}

@@ -77,7 +77,7 @@ var Table = []Sign{
 	{"━━━──", "===--", `━●|●──|━━`, "the timeline, heavy up to the shown step; click it to go there"},
 	{"███", "###", "", "the votes of a class for an answer"},
 	{"◉", "@", "", "the run pauses at this; a watch also shows its value"},
-	{"╔╦╗╠╬╣╚╩╝", "+++++++++", "", "the corners of a wall, or of a dialog"},
+	{"╔╦╗╠╬╣╚╩╝", "+++++++++", "", "the corners of a wall"},
 
 	// Short words.
 	{"in flight", "", "", "sent, and neither delivered nor lost yet"},

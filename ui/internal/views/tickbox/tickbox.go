@@ -12,6 +12,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/caption/ticksummary"
+	"raftviz/ui/internal/pane/memo"
 	"raftviz/ui/paint"
 	"raftviz/ui/screen/keyaction"
 )
@@ -202,7 +203,12 @@ func (b box) chooseRows(count int) []int {
 func (b box) drawRow(c grid.Canvas, row int) {
 	b.drawChart(c, row)
 	r := &b.Tick.Rows[row]
-	b.drawChanges(c.Sub(grid.Rect{X: b.changesX, W: c.W() - b.changesX, H: c.H()}), r, b.Tick.Changes(r))
+	type key struct {
+		row  *ticksummary.Row
+		step int
+	}
+	changes := memo.Get(b.Memo, key{r, b.At}, func() []ticksummary.Change { return b.Tick.Changes(r) })
+	b.drawChanges(c.Sub(grid.Rect{X: b.changesX, W: c.W() - b.changesX, H: c.H()}), r, changes)
 }
 
 func (b box) drawChart(c grid.Canvas, row int) {
