@@ -100,7 +100,8 @@ test("a reload asks after commands beyond the goal of a task", async () => {
 
 test("the page takes the colours of :theme, also for inverse text", async () => {
   const page = await open(sessionLink("cluster seed=1\nuntil leader != 0\nsettle"), { colorScheme: "light" });
-  await shows(page, /★ leader/);
+  await shows(page, /n3 ★ leader[^]*opened from a link/);
+  await run(page, "theme plain", /the theme is plain/); // in the others, the leader's sign is not inverse
   const inverse = page.locator(".xterm-rows span.xterm-bg-257", { hasText: "leader" }).first();
   assert.equal(await inverse.evaluate((span) => getComputedStyle(span).color), "rgb(253, 253, 251)");
   await run(page, "theme dark", /the theme is dark/);
