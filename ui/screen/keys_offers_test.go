@@ -44,8 +44,8 @@ func (s *screen) disturb(r *rand.Rand) {
 	s.Press("alt+" + someNode())
 }
 
-// acceptOffer presses the keys of a random offer, and returns them. The test fails if they end in an error.
-func (s *screen) acceptOffer(r *rand.Rand) string {
+// offeredKeys returns the keys of the offers that need no menu.
+func (s *screen) offeredKeys() [][]string {
 	var offers [][]string
 	for name := range strings.FieldsSeq("next-tick step stage ready tick tick-all settle deliver drop campaign snapshot crash restart") {
 		if s.M.offersKey(s.M.named(name).id) {
@@ -58,6 +58,12 @@ func (s *screen) acceptOffer(r *rand.Rand) string {
 	if s.M.offersKey(keyaction.Put) {
 		offers = append(offers, []string{"p", "enter", "enter"})
 	}
+	return offers
+}
+
+// acceptOffer presses the keys of a random offer, and returns them. The test fails if they end in an error.
+func (s *screen) acceptOffer(r *rand.Rand) string {
+	offers := s.offeredKeys()
 	warned := map[string]bool{}
 	var addItems func(key string, items []Item)
 	addItems = func(key string, items []Item) {

@@ -88,10 +88,8 @@ func drawTopBar(f *frame.Frame, c grid.Canvas, l *frame.Layout) (isDescribed boo
 	if c.W() < wideTabs {
 		width, gap = width-len(labels), 1
 	}
-	all := titles(f, c.W())
-	description := all[0]
 	if f.InClass && f.Lesson == nil && l.HasFrames {
-		x, isDescribed = paint.Write(c, x, 0, c.W(), description...)+gap+1, true
+		x, isDescribed = paint.Write(c, x, 0, c.W(), titles(f, c.W())[0]...)+gap+1, true
 	} else if len(name)+width < c.W() && l.HasFrames {
 		x = c.Text(0, 0, paint.Leader, name) + 2
 	}
@@ -100,21 +98,31 @@ func drawTopBar(f *frame.Frame, c grid.Canvas, l *frame.Layout) (isDescribed boo
 		active = drawTabs(f, c, x, gap, labels)
 		x += width
 	}
-	if len(nameSettings(f)) > 0 && len(all) > 1 && x+paint.Width(description) >= c.W() { // it lacks only the usual version of raft
-		description = all[1]
-	}
 	isInHeader := !l.HasFrames || l.Header.Y < l.Tabs.Y && !l.Header.Empty()
 	switch offer := ringview.Switch(f); {
 	case f.Zoom != frame.NoPane && drawZoomKey(f, c, x):
 	case !l.HasFrames && l.Ring.Nodes > 0 && x+paint.Width(offer) < c.W():
 		ringview.DrawSwitch(f, c, c.W()-1-paint.Width(offer), offer)
-	case !isInHeader && !isDescribed && x+paint.Width(description) < c.W():
-		paint.WriteRight(c, c.W()-1, 0, description...)
-		isDescribed = true
+	case !isInHeader && !isDescribed:
+		isDescribed = drawDescription(f, c, x)
 	}
 	c.Select()
 	c.Sub(active).Restyle(func(grid.Style) grid.Style { return paint.Filled(paint.Accent) })
 	return isDescribed
+}
+
+// drawDescription says at the end of a row what the cluster is, if there is room from column x on. It reports whether there is.
+func drawDescription(f *frame.Frame, c grid.Canvas, x int) bool {
+	all := titles(f, c.W())
+	description := all[0]
+	if len(nameSettings(f)) > 0 && len(all) > 1 && x+paint.Width(description) >= c.W() {
+		description = all[1] // it lacks only the usual version of raft
+	}
+	hasRoom := x+paint.Width(description) < c.W()
+	if hasRoom {
+		paint.WriteRight(c, c.W()-1, 0, description...)
+	}
+	return hasRoom
 }
 
 // wideTabs is the screen width that the tabs need for their usual gaps, and for the key of a zoomed pane.
