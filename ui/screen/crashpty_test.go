@@ -79,7 +79,7 @@ func TestAPanicRestoresTheTerminalAndSavesTheSession(t *testing.T) {
 			tm.TypeKeys("p\r\r")
 			tm.Wait("put x=1")
 			tm.TypeKeys("S")
-			tm.Wait("kv     x=1")
+			tm.Wait("kv        x=1")
 			tm.TypeKeys(tt.key)
 			code, output := tm.Exit()
 			if code != 70 || !strings.Contains(output, tt.bug) {

@@ -552,7 +552,7 @@ func TestAScreenRefusesWhatNeedsAMissingFeature(t *testing.T) {
 
 func TestTickByTickHasTheNumbersAndPlainWordsOnItsLanes(t *testing.T) {
 	p := openAtHome(t, 120, 35)
-	p.Press("down", "down", "down", "enter")
+	p.Press("down", "down", "down", "enter", "1") // the tests begin with the row of boxes
 	for i := 0; i < 20 && !strings.Contains(p.M.View(), "candidate"); i++ {
 		p.Press(".")
 	}

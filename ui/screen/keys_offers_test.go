@@ -44,8 +44,8 @@ func (s *screen) disturb(r *rand.Rand) {
 	s.Press("alt+" + someNode())
 }
 
-// offeredKeys returns the keys of the offers that need no menu.
-func (s *screen) offeredKeys() [][]string {
+// offersWithoutMenu returns the keys of the offers that need no menu.
+func (s *screen) offersWithoutMenu() [][]string {
 	var offers [][]string
 	for name := range strings.FieldsSeq("next-tick step stage ready tick tick-all settle deliver drop campaign snapshot crash restart") {
 		if s.M.offersKey(s.M.named(name).id) {
@@ -63,7 +63,7 @@ func (s *screen) offeredKeys() [][]string {
 
 // acceptOffer presses the keys of a random offer, and returns them. The test fails if they end in an error.
 func (s *screen) acceptOffer(r *rand.Rand) string {
-	offers := s.offeredKeys()
+	offers := s.offersWithoutMenu()
 	warned := map[string]bool{}
 	var addItems func(key string, items []Item)
 	addItems = func(key string, items []Item) {

@@ -80,14 +80,8 @@ func drawTopBar(f *frame.Frame, c grid.Canvas, l *frame.Layout) (isDescribed boo
 	if c.H() == 0 {
 		return false
 	}
-	labels, x := tabLabels(f, f.Ring && (l.Ring.Nodes > 0 || f.Page != frame.ClusterPage || f.HasExact())), 1
-	width, gap := 0, 2
-	for _, label := range labels {
-		width += paint.Width(label[:]) + gap
-	}
-	if c.W() < wideTabs {
-		width, gap = width-len(labels), 1
-	}
+	labels, x := tabLabels(f, l), 1
+	width, gap := measureTabs(labels, c.W())
 	if f.InClass && f.Lesson == nil && l.HasFrames {
 		x, isDescribed = paint.Write(c, x, 0, c.W(), titles(f, c.W())[0]...)+gap+1, true
 	} else if len(name)+width < c.W() && l.HasFrames {
@@ -104,7 +98,7 @@ func drawTopBar(f *frame.Frame, c grid.Canvas, l *frame.Layout) (isDescribed boo
 	case !l.HasFrames && l.Ring.Nodes > 0 && x+paint.Width(offer) < c.W():
 		ringview.DrawSwitch(f, c, c.W()-1-paint.Width(offer), offer)
 	case !isInHeader && !isDescribed:
-		isDescribed = drawDescription(f, c, x)
+		isDescribed = drawDescription(f, c, l, x)
 	}
 	c.Select()
 	c.Sub(active).Restyle(func(grid.Style) grid.Style { return paint.Filled(paint.Accent) })
@@ -112,11 +106,11 @@ func drawTopBar(f *frame.Frame, c grid.Canvas, l *frame.Layout) (isDescribed boo
 }
 
 // drawDescription says at the end of a row what the cluster is, if there is room from column x on. It reports whether there is.
-func drawDescription(f *frame.Frame, c grid.Canvas, x int) bool {
+func drawDescription(f *frame.Frame, c grid.Canvas, l *frame.Layout, x int) bool {
 	all := titles(f, c.W())
 	description := all[0]
-	if len(nameSettings(f)) > 0 && len(all) > 1 && x+paint.Width(description) >= c.W() {
-		description = all[1] // it lacks only the usual version of raft
+	if l.Ring.Nodes > 0 && len(nameSettings(f)) > 0 && len(all) > 1 && x+paint.Width(description) >= c.W() {
+		description = all[1] // it lacks only the usual version of raft, and the title of a ring has less room
 	}
 	hasRoom := x+paint.Width(description) < c.W()
 	if hasRoom {
@@ -131,8 +125,9 @@ const wideTabs = 92
 // tabLabel is the key of a view, a blank, and its name.
 type tabLabel [3]paint.Piece
 
-// tabLabels returns the names of the views with their keys. hasRing is set if the first one is the ring.
-func tabLabels(f *frame.Frame, hasRing bool) []tabLabel {
+// tabLabels returns the names of the views with their keys.
+func tabLabels(f *frame.Frame, l *frame.Layout) []tabLabel {
+	hasRing := f.Ring && (l.Ring.Nodes > 0 || f.Page != frame.ClusterPage || f.HasExact())
 	labels := make([]tabLabel, 0, frame.Pages)
 	for i, p := range frame.PagesOf(f.Recorded()) {
 		name := f.T(p.String())
@@ -142,6 +137,18 @@ func tabLabels(f *frame.Frame, hasRing bool) []tabLabel {
 		labels = append(labels, tabLabel{paint.In(paint.Accent, f.Key(keyaction.View(p).Name(), strconv.Itoa(i+1))), paint.Label(" "), paint.Label(name)})
 	}
 	return labels
+}
+
+// measureTabs returns the width of the tabs on a screen of so many columns, and the gap after each.
+func measureTabs(labels []tabLabel, columns int) (width, gap int) {
+	gap = 2
+	if columns < wideTabs {
+		gap = 1
+	}
+	for _, label := range labels {
+		width += paint.Width(label[:]) + gap
+	}
+	return width, gap
 }
 
 // drawTabs draws the tabs from column x on, and returns the place of the active one.
