@@ -302,7 +302,7 @@ func TestLegendOfOneMessage(t *testing.T) {
 			"AppResp ✗",
 			"✗",
 		}, []string{"✗ rejected, no match at 5, hint 2/3", "✗ rejected, no match at 5", "✗ hint 2/3", "✗ rejected", "✗"}},
-		"a vote": {vote, []string{"MsgVote", "Vote"}, []string{"term 2, last entry 1/3", "term 2"}},
+		"a vote": {vote, []string{"MsgVote", "Vote"}, []string{"term 2, last entry 1/3", "term 2, last 1/3", "term 2"}},
 		"granted": {granted, []string{
 			"MsgVoteResp ✓ granted",
 			"VoteResp ✓ granted",

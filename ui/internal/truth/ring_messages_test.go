@@ -115,7 +115,8 @@ func phrasesOf(m *view.Message) []string {
 	before, name := fmt.Sprint(m.LogTerm, "/", m.Index), m.Type.String()
 	all := []string{fmt.Sprint("commit ", m.Commit), fmt.Sprint("term ", m.Term), name, strings.TrimPrefix(name, "Msg")}
 	all = append(all, map[raftpb.MessageType][]string{
-		raftpb.MsgVote: {"last entry " + before}, raftpb.MsgPreVote: {"Pre", "last entry " + before}, raftpb.MsgHeartbeat: {"Hb"},
+		raftpb.MsgVote: {"last entry " + before, "last " + before}, raftpb.MsgPreVote: {"Pre", "last entry " + before, "last " + before},
+		raftpb.MsgHeartbeat:  {"Hb"},
 		raftpb.MsgTimeoutNow: {"Now"}, raftpb.MsgTransferLeader: {"Lead"}, raftpb.MsgReadIndex: {"Read"},
 	}[m.Type]...)
 	switch {
