@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"raftviz/cluster/labtest"
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
@@ -20,7 +19,7 @@ var sizesWithFrames = [][2]int{{80, 24}, {100, 30}, {120, 35}, {170, 45}}
 // visitRandomSteps calls visit for some steps of a run, for each view and size. isFirst is set when the view or the size changes.
 func visitRandomSteps(t *testing.T, visit func(f *frame.Frame, w, h int, isFirst bool)) {
 	const steps = 6
-	for _, nodes := range labtest.Sample([]int{4, 3, 5, 2, 7}, 3) {
+	for _, nodes := range []int{3, 4, 5, 7} {
 		f := frametest.Of(t, frame.ClusterPage, fmt.Sprintf("cluster seed=%d nodes=%d heartbeat=3 snapshot=4", nodes, nodes),
 			"link all delay=0..1 loss=10%", "until leader != 0", "put x 1", "run 4", "isolate 1", "put y 2", "run 25", "heal", "crash 2", "run 6")
 		random := rand.New(rand.NewPCG(uint64(nodes), 0))

@@ -33,14 +33,6 @@ func DrawRecorded(f *frame.Frame, c grid.Canvas) {
 	}
 }
 
-// recordedPane returns the pane of DrawRecorded. A recording has no code, so its calls take that pane in the view ready.
-func recordedPane(f *frame.Frame) frame.Pane {
-	if f.Program == nil && f.Page == frame.ReadyPage {
-		return frame.SourcePane
-	}
-	return frame.StagesPane
-}
-
 // actions has the rows of DrawRecorded, each with a label and a text.
 type actions struct {
 	width, labelWidth int
