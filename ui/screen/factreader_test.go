@@ -84,7 +84,7 @@ func (r *viewReader) cell(title string, n *view.Node) string {
 	return r.valueInLine(strings.Replace(title, "'s progress", "(?:'s progress| sees)", 1), n)
 }
 
-var groupInLine = regexp.MustCompile(`  (n\d(?:[ …]n\d)*): (\S+(?: \S+)*)`)
+var groupInLine = regexp.MustCompile(`  (n\d(?:[ …]n\d)*): (\S+(?: [^\s│]+)*)`)
 
 // valueInLine returns what a node has in the lines of a field without a column: "applied  n1…n3: 4  n4: 0".
 func (r *viewReader) valueInLine(title string, n *view.Node) string {
