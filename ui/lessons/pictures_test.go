@@ -172,7 +172,7 @@ func (s *lessonScreen) checkNamedEntriesAreShown(step *walkthrough.Step) {
 	for _, found := range namedEntry.FindAllStringSubmatch(text, -1) {
 		index, _ := strconv.ParseUint(found[1], 10, 64)
 		exists := slices.ContainsFunc(shownView(s.M).Nodes, func(n *view.Node) bool { return n.Log.Entry(index) != nil })
-		shown := `(\d/|(commit|ack|at|snapshotter|entry|up to|条目|提交|索引|确认|到) +)` + found[1] + `\b`
+		shown := `(\d/|(commit|ack|at|snapshotter|entry|up to|条目|提交|索引|确认|到|截至) +)` + found[1] + `\b`
 		switch s.M.Frame().Page {
 		case frame.LogsPage:
 			shown = `(?m)^ +` + found[1] + ` `
