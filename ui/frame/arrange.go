@@ -170,7 +170,7 @@ func (s *Screen) clusterAbove(body grid.Rect, panes *[Panes]grid.Rect) grid.Rect
 	return body
 }
 
-// Heights of the views logs, progress and kv while their lists are short, and of the panes that get the other rows.
+// Default heights of the lists in the logs, progress and kv views, and minimum heights of the panes below them.
 const (
 	usualLogs     = 22 // thirteen entries
 	usualStores   = 13 // ten keys, beside the operations
@@ -200,7 +200,8 @@ func (s *Screen) ownRows(body grid.Rect) (rows int, areEnough bool) {
 
 // cutSpareRows gives the rows that the views logs, progress and kv do not need to the logs or the events, and to the Ready.
 func (s *Screen) cutSpareRows(body grid.Rect, panes *[Panes]grid.Rect) (rest, ready grid.Rect) {
-	isWanted := s.Detail > 0 && s.Lesson == 0 && s.hasFrames() && panes[NodesPane].Empty() && !s.Unknown.Has(view.FactReady)
+	hasOnlyList := s.Detail > 0 && s.Lesson == 0 && panes[NodesPane].Empty()
+	isWanted := hasOnlyList && s.hasFrames() && !s.Unknown.Has(view.FactReady)
 	own, areEnough := s.ownRows(body)
 	if !isWanted || !areEnough || body.H-own < partRows {
 		return body, grid.Rect{}

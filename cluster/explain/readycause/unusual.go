@@ -46,7 +46,7 @@ func (f Finder) sayUnusual(s *view.Step) *say.Text {
 	return SayReadWithoutQuorum(s)
 }
 
-// SayReadWithoutQuorum tells of a read that a step has confirmed without a round of heartbeats. It returns nil for other steps.
+// SayReadWithoutQuorum describes a read that the step confirmed without a round of heartbeats. It returns nil for other steps.
 func SayReadWithoutQuorum(s *view.Step) *say.Text {
 	i := slices.IndexFunc(s.Events, func(e view.Event) bool { return e.Kind == view.ReadConfirmed })
 	if i < 0 || s.Message != nil && s.Message.Type == raftpb.MsgHeartbeatResp {

@@ -291,7 +291,8 @@ func awaitsTimeout(v *view.View) bool {
 		return n.Up && (n.Role != view.Follower || n.StalledTicks > 0 || why.HasUnfinishedReady(n))
 	}
 	isQuiet := len(v.Messages) == 0 && !slices.ContainsFunc(v.Nodes, isBusy)
-	return isQuiet && !v.HasRemote() && !v.HasOwnSpeeds() && SplitVote(v) == nil && !why.StandingOf(v).QuorumLost
+	sharesClock := !v.HasRemote() && !v.HasOwnSpeeds()
+	return isQuiet && sharesClock && SplitVote(v) == nil && !why.StandingOf(v).QuorumLost
 }
 
 // staleLeader tells of a leader that another one has replaced.
