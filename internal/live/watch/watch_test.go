@@ -309,6 +309,17 @@ func TestWatchersReportNoFalseViolations(t *testing.T) {
 	var clients sync.WaitGroup
 	startClient := func(id int) {
 		lab := p.lab(id)
+		// A client waits for each answer. A fixed rate would overload a slow machine, so that no leader lasts.
+		ask := func(kind view.RequestKind, key, value string) {
+			answered := make(chan struct{})
+			if lab.Ask(kind, view.NodeID(id), key, value, func(cluster.Answer) { close(answered) }) != nil {
+				return
+			}
+			select {
+			case <-answered:
+			case <-stop:
+			}
+		}
 		clients.Go(func() {
 			for i := 0; ; i++ {
 				select {
@@ -316,9 +327,9 @@ func TestWatchersReportNoFalseViolations(t *testing.T) {
 					return
 				case <-time.After(time.Millisecond):
 				}
-				_ = lab.Ask(view.PutRequest, view.NodeID(id), fmt.Sprintf("key-%d", i%20), fmt.Sprint(id, " ", i), nil)
+				ask(view.PutRequest, fmt.Sprintf("key-%d", i%20), fmt.Sprint(id, " ", i))
 				if i%7 == 0 {
-					_ = lab.Ask(view.ReadRequest, view.NodeID(id), fmt.Sprintf("key-%d", i%20), "", nil)
+					ask(view.ReadRequest, fmt.Sprintf("key-%d", i%20), "")
 				}
 			}
 		})
