@@ -11,11 +11,13 @@ func (s *Screen) planLesson(body grid.Rect) (p plan) {
 		return s.planPictureAlone(body)
 	case !s.LessonDetail.HasReady():
 		return s.planBeginner(body)
-	case s.hasRing() && !s.hasTextAbove() && s.hasFrames(): // each such page has the same places
-		body, p.ready = below(body, clamp(body.H-stackedRingHeight, leastFields, fieldRows)+s.stageRows())
-		if !s.HasTick {
-			p.ready, p.stages = below(p.ready, s.stageRows())
+	case s.hasRing() && !s.hasTextAbove() && s.hasFrames(): // each such page with a Ready has the same places
+		if s.HasTick {
+			body, p.ready = below(body, aroundTimers+s.Nodes+1) // and the row of the tick's Readies
+			break
 		}
+		body, p.stages = below(body, s.stageRows())
+		body, p.ready = below(body, clamp(body.H+s.stageRows()-stackedRingHeight, leastFields, fieldRows))
 	case s.HasTick:
 		body, p.ready = below(body, clamp(body.H-s.statusRows(1)-s.leastPicture(), usualParts, aroundTimers+s.Nodes))
 	case body.W >= wideWidth && body.H >= loopHeight && !s.NamesStages:

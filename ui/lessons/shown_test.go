@@ -74,9 +74,12 @@ func TestWhatALessonShows(t *testing.T) {
 	for _, lesson := range labtest.Sample(slices.Compact(lessons), 7) {
 		visitPictures(t, lesson, func(page string, s *lessonScreen) {
 			has := factsOfPicture(s)
-			lost := slices.DeleteFunc(wanted[page], func(fact string) bool { return fact[0] == '-' || slices.Contains(has, fact) })
-			if len(lost) > 0 {
-				s.failf("%s lacks %q", page, lost)
+			wrong := slices.DeleteFunc(wanted[page], func(line string) bool {
+				fact, isLost := strings.CutPrefix(line, "-")
+				return slices.Contains(has, fact) != isLost
+			})
+			if len(wrong) > 0 {
+				s.failf("%s lacks %q, or has those with a minus", page, wrong)
 			}
 		})
 	}

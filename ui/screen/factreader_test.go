@@ -78,7 +78,8 @@ func (r *viewReader) cell(title string, n *view.Node) string {
 			if strings.HasSuffix(title, "progress") {
 				column.X, column.W = column.Right()-len(title), len("repl.>probe paused")
 			}
-			return r.rowOf(column, 1+slices.Index(r.View().Nodes, n)*stride)
+			text, _, _ := strings.Cut(r.rowOf(column, 1+slices.Index(r.View().Nodes, n)*stride), "│")
+			return strings.TrimRight(text, " ")
 		}
 	}
 	return r.valueInLine(strings.Replace(title, "'s progress", "(?:'s progress| sees)", 1), n)

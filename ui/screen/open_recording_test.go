@@ -137,7 +137,7 @@ func TestTheEndOfTheReportCanBeReached(t *testing.T) {
 		s.Shows("alpha   2/23")
 		s.Press("enter")
 		// enter shows the open incident. The cursor opens each one on which it stops.
-		s.Shows("space-time", map[string]string{"G": "10:16:40.006", "pgdown": "10:16:35.086", "down": "10:16:35.086"}[keys[0]])
+		s.Shows("Space-time", map[string]string{"G": "10:16:40.006", "pgdown": "10:16:35.086", "down": "10:16:35.086"}[keys[0]])
 	}
 }
 

@@ -146,9 +146,9 @@ func TestAClickOnTheReadyBesideATickGoesByReadies(t *testing.T) {
 }
 
 func TestARingWithoutLinesSaysWhy(t *testing.T) {
-	for script, says := range map[string]bool{"cluster nodes=5": true, "cluster nodes=4": false, "cluster nodes=3": false, "cluster nodes=5;settle;campaign 1;ready 1": false} {
+	for script, says := range map[string]bool{"cluster nodes=6": true, "cluster nodes=5": false, "cluster nodes=4": false, "cluster nodes=3": false, "cluster nodes=6;settle;campaign 1;ready 1": false} {
 		s := openCase(t, script)
-		s.Resize(80, 24)
+		s.Resize(120, 35)
 		if s.M.ring = true; strings.Contains(s.M.View(), "idle links not drawn") != says {
 			t.Errorf("after %s, the screen is\n%s", script, s.M.View())
 		}

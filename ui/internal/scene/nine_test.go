@@ -47,7 +47,7 @@ func TestSmallHeaderHasLeaderAndViolations(t *testing.T) {
 	f.Page, f.Newest, f.Upcoming = frame.EventsPage, 1_000_000, ""
 	f.View().Violations = []*view.Violation{{Property: view.StateMachineSafety}, {Property: view.ElectionSafety}}
 	head := headerRow(f, 80)
-	for _, want := range []string{"◀ step 214", "tick 37", "✗ state-machine-safety …", "★ n2"} {
+	for _, want := range []string{"◀ step 214", "tick 37", "✗ state-machine-safety +", "★ n2"} {
 		if !strings.Contains(head, want) {
 			t.Errorf("the header does not show %q: %q", want, head)
 		}

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
-	"strings"
 	"testing"
 
 	"raftviz/ui/frame"
@@ -35,46 +34,10 @@ func visitRandomSteps(t *testing.T, visit func(f *frame.Frame, w, h int, isFirst
 	}
 }
 
-// screenRunes returns a screen in English as text, and as a rune for each cell.
-func screenRunes(f *frame.Frame, w, h int) (text string, cells [][]rune) {
-	text = Draw(f, w, h).Render(grid.Plain())
-	for row := range strings.SplitSeq(text, "\n") {
-		cells = append(cells, []rune(fmt.Sprintf("%-*s", w, row)))
-	}
-	return text, cells
-}
-
-// findGap returns the first row in which a side of a rectangle has none of the signs, -1 for none.
-func findGap(cells [][]rune, r grid.Rect, signs string) int {
-	for y := r.Y; y < r.Bottom(); y++ {
-		if !strings.ContainsRune(signs, cells[y][r.X]) || !strings.ContainsRune(signs, cells[y][r.Right()-1]) {
-			return y
-		}
-	}
-	return -1
-}
-
 func TestFramesAreClosedAndNothingCoversANode(t *testing.T) {
-	const ofFrames, ofNodes = "│╭╮╰╯├┤┬┴┼", "│╭╮╰╯┃┏┓┗┛╎╏┆┇"
 	visitRandomSteps(t, func(f *frame.Frame, w, h int, _ bool) {
-		text, cells := screenRunes(f, w, h)
-		l := Layout(f, w, h)
-		makeRoomForStatus(f, &l)
-		frames := []grid.Rect{{Y: l.Tabs.Bottom(), W: w, H: l.Foot.Bottom() - l.Tabs.Bottom()}}
-		for _, p := range l.Panels() {
-			p.H-- // the timeline or the stages can stand where a divider meets the lower border
-			frames = append(frames, p.Rect)
-		}
-		for _, r := range frames {
-			if y := findGap(cells, r, ofFrames); y >= 0 {
-				t.Fatalf("the frame %v is open in row %d:\n%s", r, y, text)
-			}
-		}
-		for id, box := range findBoxes(f, [2]int{w, h}) {
-			if y := findGap(cells, box, ofNodes); y >= 0 && box.H > 2 {
-				t.Fatalf("something covers row %d of %v at %v:\n%s", y, id, box, text)
-			}
-		}
+		screen := Draw(f, w, h).Render(grid.Plain())
+		frametest.CheckFrames(t, screen, DrawnLayout(f, w, h), f.HitAreas)
 	})
 }
 
@@ -83,8 +46,7 @@ func TestAStepMovesNoPanel(t *testing.T) {
 	growing := []frame.Page{frame.LogsPage, frame.ProgressPage, frame.KeyValuePage}
 	var first []frame.Panel
 	visitRandomSteps(t, func(f *frame.Frame, w, h int, isFirst bool) {
-		l := Layout(f, w, h)
-		makeRoomForStatus(f, &l)
+		l := DrawnLayout(f, w, h)
 		if isFirst {
 			first = l.Panels()
 		}

@@ -3,6 +3,7 @@ package scene
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -119,7 +120,7 @@ func drawDescription(f *frame.Frame, c grid.Canvas, l *frame.Layout, x int) bool
 	return hasRoom
 }
 
-// wideTabs is the screen width that the tabs need for their usual gaps, and for the key of a zoomed pane.
+// wideTabs is the screen width that the tabs need for their whole names.
 const wideTabs = 92
 
 // tabLabel is the key of a view, a blank, and its name.
@@ -134,6 +135,9 @@ func tabLabels(f *frame.Frame, l *frame.Layout) []tabLabel {
 		if p == frame.ClusterPage && hasRing {
 			name = f.T("ring")
 		}
+		if p == frame.SpaceTimePage && l.HasFrames && l.Screen.W < wideTabs {
+			name = strings.TrimPrefix(name, "space-")
+		}
 		labels = append(labels, tabLabel{paint.In(paint.Accent, f.Key(keyaction.View(p).Name(), strconv.Itoa(i+1))), paint.Label(" "), paint.Label(name)})
 	}
 	return labels
@@ -141,14 +145,13 @@ func tabLabels(f *frame.Frame, l *frame.Layout) []tabLabel {
 
 // measureTabs returns the width of the tabs on a screen of so many columns, and the gap after each.
 func measureTabs(labels []tabLabel, columns int) (width, gap int) {
-	gap = 2
-	if columns < wideTabs {
+	for _, label := range labels {
+		width += paint.Width(label[:])
+	}
+	if gap = 2; width+gap*len(labels) > columns {
 		gap = 1
 	}
-	for _, label := range labels {
-		width += paint.Width(label[:]) + gap
-	}
-	return width, gap
+	return width + gap*len(labels), gap
 }
 
 // drawTabs draws the tabs from column x on, and returns the place of the active one.

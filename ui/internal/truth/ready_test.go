@@ -23,7 +23,7 @@ func init() {
 		checks: readyTitleChecks().and(onlyOfPrograms(codeProgramChecks()), readyFieldChecks(), readyMessageChecks(), readyOutcomeChecks(), readyRemainsChecks(), readyAppliedChecks(), readyCrashChecks(), readyOutlineChecks(), readySnapshotChecks(),
 			stagePlanChecks(), stageSaveChecks(), stagePastChecks(), stageSkipChecks(), stagePurposeChecks(), laneStageChecks(), lanePaneChecks(), codeChecks(),
 			exactMarkChecks(), readyClientChecks(), wording(causeTexts...), wording("where entries are", "explain"), inLessons(
-				"the role and the leader: not saved", "term, vote and commit index: save them", "confirmed reads: answer them", "new entries: save them",
+				"the role and the leader: not saved", "term, vote, commit index: save them", "confirmed reads: answer them", "new entries: save them",
 				"from the leader: save and apply it", "committed entries: apply them", "for other nodes: send them", "the save must wait for the disk")),
 	})
 }

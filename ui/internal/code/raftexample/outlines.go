@@ -109,7 +109,7 @@ var present = map[string][]OutlineLine{
 		{"process", "  Process: node.Step", ""},
 		{"unreachable", "  ReportUnreachable", ""},
 		{"snapshot", "  ReportSnapshot", ""},
-		{"end", "", "at httpstopc: close httpdonec"},
+		{"end", "", "httpstopc: close httpdonec"},
 	},
 }
 
@@ -164,7 +164,7 @@ var old = map[string]oldVersion{
 		{"process", "  Process: node.Step", ""},
 		{"unreachable", "  ReportUnreachable {}", ""},
 		{"snapshot", "  ReportSnapshot {}", ""},
-		{"end", "", "at httpstopc: close httpdonec"},
+		{"end", "", "httpstopc: close httpdonec"},
 	}},
 	StartRaft: {rule.WaitForNil, []OutlineLine{
 		{"create", "", "create the snapshotter"},
@@ -180,15 +180,15 @@ var old = map[string]oldVersion{
 	})},
 	NewKVStore: {rule.WaitForNil, []OutlineLine{
 		{"empty", "", "begin with an empty kvStore"},
-		{"first", "", "readCommits, until it returns"},
-		{"go", "", "go readCommits, a second time"},
+		{"first", "", "readCommits until it returns"},
+		{"go", "", "go readCommits a second time"},
 	}},
 	ReadCommits: {rule.WaitForNil, []OutlineLine{
 		{"wait", "", "wait on commitC"},
 		{"return", "", "  nil, no snapshot: return"},
 		{"load", "", "  nil, a snapshot: load it,"},
 		{"load", "", "    and wait again"},
-		{"put", "", "  a put: lock mu, set kvStore"},
+		{"put", "", "  put: lock mu, set kvStore"},
 		{"closed", "", "  closed: read errorC, end"},
 	}},
 	PublishEntries: {rule.WaitForNil, slices.Concat(publishChanges, []OutlineLine{

@@ -93,8 +93,8 @@ func splitAt(r grid.Rect, y int) (upper, lower grid.Rect) {
 	return upper, lower
 }
 
-// CountLines returns how many of some rows below the logs the numbers without a column can have. The list keeps a row for each
-// follower, its title and the quorum. In a lesson, it keeps fewer.
+// CountLines returns how many of the given rows can show, as text lines, the values that have no column. The message list
+// keeps its title, the quorum and a row for each follower. In a lesson, it keeps three rows.
 func (s Spec) CountLines(rows int) int {
 	const lines, leastList = 2, 3
 	switch {

@@ -204,7 +204,8 @@ func (p *picture) drawNotesBelow(c grid.Canvas) {
 	indexes := []row{{name: p.f.T("commit"), note: p.n.commitNote()}, {name: p.f.T("applied"), note: p.n.appliedNote()}}
 	for _, r := range slices.Concat(p.places, indexes) {
 		if r.note != nil && !p.f.HasOpenQuestion {
-			paint.Write(c, nameColumn, y, c.W(), paint.Label(r.name+": "+p.f.Say(r.note)))
+			text := r.name + ": " + p.f.Say(r.note)
+			paint.Write(c, min(nameColumn, max(c.W()-grid.Width(text)-1, 1)), y, c.W(), paint.Label(text))
 			y++
 		}
 	}

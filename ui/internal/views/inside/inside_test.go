@@ -91,8 +91,8 @@ func TestEachPartThatArticlesDescribeHasAStep(t *testing.T) {
 			see(then(applied, "snapshot 1"), "getSnapshot: the map as JSON", "│ at 5"),
 		},
 		"newKVStore, readCommits": {
-			see(then(oldStart, "restart 1"), "» readCommits, until it returns", "main › newKVStore › readCommits ← commitC", "readCommits not started"),
-			see(then(oldStart, "restart 1", "until !node(1).waitsForNil within 60"), "» go readCommits, a second time", "readCommits ← commitC"),
+			see(then(oldStart, "restart 1"), "» readCommits until it returns", "main › newKVStore › readCommits ← commitC", "readCommits not started"),
+			see(then(oldStart, "restart 1", "until !node(1).waitsForNil within 60"), "» go readCommits a second time", "readCommits ← commitC"),
 		},
 		"the nil on commitC": {
 			see(then(oldStart, "restart 1", "until !node(1).waitsForNil within 60"), "» at lastIndex: nil on commitC", "» nil, no snapshot: return"),

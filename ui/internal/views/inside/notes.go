@@ -96,7 +96,7 @@ func (p *pane) drawNotes(c grid.Canvas) {
 	if remark := p.Remark(); remark != "" {
 		c = drawEntry(c, 2, "", paint.In(paint.Bad, remark))
 	}
-	if c = p.drawCalls(c); c.H() >= leastTitled {
+	if c = p.drawCalls(c); c.H() > 1 {
 		p.drawEarlier(subtitle(spaced(c, 2*leastTitled), p.f.T("in earlier steps")))
 	}
 }

@@ -170,7 +170,7 @@ func (d parts) drawRaftNodeParts() {
 
 	outside := right(d.c, raftNodeBox.Right())
 	peers := slices.DeleteFunc(d.f.View().Where(func(n *view.Node) bool { return !n.Removed }), func(id view.NodeID) bool { return id == d.ID })
-	outside.Within(outside.Text(0, raftNodeBox.Y+2, paint.Dim, "◀─▶ "), raftNodeBox.Y+2, outside.W()-len("<-> "), paint.Text, d.f.NodeList(peers, " "))
+	outside.Within(outside.Text(0, raftNodeBox.Y+2, paint.Dim, "◀─▶ "), raftNodeBox.Y+2, outside.W()-len("<-> ")-1, paint.Text, d.f.NodeList(peers, " "))
 	y := raftNodeBox.Y + loopRow + 2
 	x = outside.Text(0, y, paint.Dim, "──▶ ")
 	disk := d.f.T("disk")

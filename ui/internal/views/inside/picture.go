@@ -152,11 +152,11 @@ func (p *pane) drawBox(c grid.Canvas, b box) grid.Canvas {
 // drawBare draws the title of a box without a border and its value, which ends before column end if it can. It returns the
 // column after them.
 func (d *picture) drawBare(b box, y, end int, value string) int {
+	if b.name == restAPI.name && grid.Width(b.title+" "+value) > end { // the lane beside it has no column to spare
+		b.title = "API"
+	}
 	x := d.c.Text(0, y, d.style(b.ways...), b.title) + 1
 	style := valueStyle(value)
-	if b.name == restAPI.name && x+grid.Width(value) > end { // the lane beside it has no column to spare
-		value = strings.TrimPrefix(value, "✗ ")
-	}
 	value = grid.Clip(value, d.raftNodeX-x-2)
 	end = max(end, x+grid.Width(value))
 	d.c.Right(end, y, style, value)

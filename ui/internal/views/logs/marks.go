@@ -105,7 +105,7 @@ func (s *sheet) drawTitle(col *column, c grid.Canvas) {
 	state := paint.StateOf(col.Node)
 	x = title.Text(x, 0, state.Style, s.role(state, title.W()-x-grid.Width(term)))
 	x = title.Text(x, 0, paint.Term(col.Term), term)
-	if length := title.W() - x - 2; isLined && length > 1 {
+	if length := title.W() - x - 2; isLined && length > 3 {
 		title.Repeat(x+1, 0, length, line, '─')
 	}
 }

@@ -195,18 +195,20 @@ func (v *readyView) shortenProgress(usual []paint.Piece, width int) []paint.Piec
 }
 
 // listStages returns the stages with their states, or the fallback if they are wider than width. Stages in the same state share
-// their sign if that helps.
+// their sign if that helps, and then those after the crash are left out.
 func (v *readyView) listStages(fallback []paint.Piece, width int) []paint.Piece {
-	for _, sharesSigns := range [...]bool{false, true} {
+	all := v.plan()
+	for form, stages := range [...][]view.Stage{all, all, all[:slices.Index(all, v.stoppedAt())+1]} {
 		var pieces []paint.Piece
-		for i, s := range v.plan() {
+		sharesSigns := form > 0
+		for i, s := range stages {
 			l := looks[v.stateAt(i)]
 			if !sharesSigns || i == 0 || v.stateAt(i-1) != v.stateAt(i) {
 				pieces = append(pieces, paint.In(l.mark, l.glyph+" "))
 			}
 			pieces = append(pieces, paint.In(l.name, s.String()), paint.Plain(" "))
 		}
-		if pieces = pieces[:max(len(pieces)-1, 0)]; paint.Width(pieces) <= width {
+		if pieces = pieces[:max(len(pieces)-1, 0)]; len(pieces) > 0 && paint.Width(pieces) <= width {
 			return pieces
 		}
 	}

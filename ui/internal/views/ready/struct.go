@@ -17,7 +17,7 @@ import (
 // fieldComments says what the program does with each field.
 var fieldComments = map[string]say.Word{
 	"SoftState":        say.Word("the role and the leader: not saved"),
-	"HardState":        say.Word("term, vote and commit index: save them"),
+	"HardState":        say.Word("term, vote, commit index: save them"),
 	"ReadStates":       say.Word("confirmed reads: answer them"),
 	"Entries":          say.Word("new entries: save them"),
 	"Snapshot":         say.Word("from the leader: save and apply it"),

@@ -13,9 +13,11 @@ import (
 
 // This file draws the network without its messages: partitions, faults of single links, and idle links.
 
-// maxMeshNodes is the most nodes whose idle links are drawn. With more, the sides alone would look like a ring network.
-// So many have them only without a message, whose lane would cross them.
-const maxMeshNodes = 4
+// hasIdleLinks reports whether the ring has room for all idle links. Its sides alone would look like a ring network.
+func (p *picture) hasIdleLinks(hasLane bool) bool {
+	const triangle = 3
+	return len(p.nodes) <= triangle || !p.plan.HasRays() && !hasLane
+}
 
 // sideStyles are the colours of the letters for the sides.
 var sideStyles = [...]grid.Style{paint.Bad, paint.Warn, paint.Good}
@@ -93,8 +95,10 @@ func (p *picture) drawLink(w way, used *ways) {
 		path := p.pathOf(w, used)
 		p.drawLine(p.dash(path), paint.Warn, fault)
 		p.putAtEnd(path[:path.At(middle)+1], paint.Warn, "≈")
-	case len(p.nodes) > maxMeshNodes, len(p.nodes) == maxMeshNodes && used.count() > 0, p.isImpaired(w.back()):
-	case !p.leavesLineToBack(w, used):
+	case !p.hasIdleLinks(used.count() > 0), p.isImpaired(w.back()), p.leavesLineToBack(w, used):
+	case p.plan.Diagonal(w.from, w.to) != nil:
+		p.drawLine(thinOut(p.plan.Diagonal(w.from, w.to)), paint.Faint, idle)
+	default:
 		p.drawLine(p.dash(p.pathOf(w, used)), paint.Faint, idle)
 	}
 }

@@ -43,7 +43,7 @@ func (p *picture) formsOfRemark() []remark {
 		long, short := p.T("some messages not drawn"), p.T("not all drawn")
 		folded := grid.Wrap(short, narrow)
 		return []remark{{[]string{long}, margin}, {[]string{short}, margin}, {folded, margin}, {folded, 0}}
-	case len(p.nodes) > maxMeshNodes && !hasLane:
+	case !hasLane && !p.hasIdleLinks(false):
 		return []remark{{[]string{p.T("idle links not drawn")}, margin}}
 	}
 	return nil

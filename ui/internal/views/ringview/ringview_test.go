@@ -162,7 +162,7 @@ func TestAFullRingStaysClear(t *testing.T) {
 		{"equal messages share a row", "put x 1; ready 1", "n1 → n2…n5", 1},
 		{"each loss has a cross", "isolate 1; run 1 settled", "╳", 4},
 		{"heartbeats leave the words to an entry", "link all delay=9; run 3; put x 1; run 1", "I lead", 0},
-		{"a large ring has no idle link", "settle; snapshot 1; settle", "╌", 0},
+		{"a ring with messages has no idle link", "put x 1; ready 1", "╌", 0},
 		{"the fate of a put is named", "isolate 1; put a 1 via 1; campaign 2; settle; heal; run 1", "a=1 is overwritten", 1},
 		{"leaders that disagree have their own voters", "isolate 1; campaign 2; settle; remove 5; settle", ", quorum 3 of ", 2},
 	} {

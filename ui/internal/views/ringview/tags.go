@@ -152,7 +152,12 @@ func (p *picture) drawTagOutside(node int, tag paint.Piece, mayCover func(occupa
 // placesAround returns the places for a text next to a box.
 func (p *picture) placesAround(box grid.Rect, width int) [8]grid.Rect {
 	const overhang = 4 // the columns that a text shares with the box at least
-	at := func(x, y int) grid.Rect { return grid.Rect{X: x, Y: y, W: width, H: 1} }
+	at := func(x, y int) grid.Rect {
+		if p.spec.HasFrames { // a blank stays beside each border
+			x = max(min(x, p.plan.Area.W-width-1), 1)
+		}
+		return grid.Rect{X: x, Y: y, W: width, H: 1}
+	}
 	outer, inner := at(box.X-1-width, box.Y+box.H/2), at(box.Right()+1, box.Y+box.H/2)
 	middle, edge, inward := box.X+(box.W-width)/2, box.X, box.X+overhang
 	if isAtRight := box.X >= p.plan.Area.W-box.Right(); isAtRight {

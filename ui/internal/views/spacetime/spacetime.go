@@ -114,10 +114,10 @@ func split(c grid.Canvas, lanes int, selected frame.Item) (diagram, details, leg
 			rows += 2
 		}
 		diagram, band := cutRows(c, rows)
-		drawDivider(band.Sub(grid.Rect{X: w / 2, W: 1, H: rows}))
+		paint.Divider(band, w/2)
 		return diagram, band.Sub(grid.Rect{W: w / 2, H: rows}), band.Sub(grid.Rect{X: w/2 + 1, W: w - w/2 - 1, H: rows})
 	case isWide:
-		drawDivider(c.Sub(grid.Rect{X: w - panelWidth - 1, W: 1, H: h}))
+		paint.Divider(c, w-panelWidth-1)
 		details, legend = cutRows(c.Sub(grid.Rect{X: w - panelWidth, W: panelWidth, H: h}), h*2/5)
 		return c.Sub(grid.Rect{W: w - panelWidth - 1, H: h}), details, legend
 	case hasSelection && h > minKeyHeight:
@@ -125,14 +125,6 @@ func split(c grid.Canvas, lanes int, selected frame.Item) (diagram, details, leg
 		return diagram, details, grid.Canvas{}
 	}
 	return c, grid.Canvas{}, grid.Canvas{}
-}
-
-// drawDivider draws the line between two compartments, from the row of their headings down.
-func drawDivider(column grid.Canvas) {
-	column.Text(0, 0, paint.Frame, "─")
-	for y := 1; y < column.H(); y++ {
-		column.Text(0, y, paint.Frame, "│")
-	}
 }
 
 // names writes above each lane the name of its node, and the node's term before the first row. It adds a later one: "term 1→2".

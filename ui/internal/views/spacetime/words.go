@@ -78,9 +78,9 @@ func (p *picture) room(x, y, side, width int) (start int, ok bool) {
 	return 0, false
 }
 
-// describeMark returns two texts for a mark: a long one for all of its events, and a short one for
-// the most important event.
-func (p *picture) describeMark(m *mark) [2]string {
+// describeMark returns the texts for a mark: a long one for all of its events, a short one for
+// the most important event, and that one without a sign that the mark has too.
+func (p *picture) describeMark(m *mark) [3]string {
 	id, committed := p.lanes[m.lane], uint64(0)
 	var all []string
 	main, rank := "", 0
@@ -104,7 +104,7 @@ func (p *picture) describeMark(m *mark) [2]string {
 			all = append(all, words)
 		}
 	}
-	return [2]string{strings.Join(all, p.f.T(", ")), main}
+	return [...]string{strings.Join(all, p.f.T(", ")), main, strings.TrimSuffix(main, " ✓")}
 }
 
 // impliedBy has the events that make another event of the same step unnecessary.

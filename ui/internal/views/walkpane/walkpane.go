@@ -37,10 +37,7 @@ func DrawAround(f *frame.Frame, c grid.Canvas) (code grid.Canvas) {
 	if c.W() >= minCallsView {
 		room.W -= callsWidth + 1
 		drawCalls(f, c.Sub(grid.Rect{X: room.W + 1, W: callsWidth, H: room.H}))
-		c.Text(room.W, 0, paint.Frame, "─")
-		for y := 1; y < room.H; y++ {
-			c.Text(room.W, y, paint.Frame, "│")
-		}
+		paint.Divider(c.Sub(grid.Rect{W: c.W(), H: room.H}), room.W)
 	}
 	return c.Sub(room)
 }
