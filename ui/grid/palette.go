@@ -17,6 +17,9 @@ type Color struct {
 	Xterm int
 }
 
+// NoANSI is the Color.ANSI of a colour that a terminal with 16 colours lacks.
+const NoANSI = -1
+
 // Spec says what a style looks like.
 type Spec struct {
 	Fg, Bg                         Color
@@ -139,7 +142,7 @@ func (p *Palette) code(c cell) string {
 // sequence returns the part of an escape code that sets the colour, "" for the default colour.
 func (c Color) sequence(profile termenv.Profile, background bool) string {
 	switch {
-	case c.Hex == "" || profile == termenv.Ascii:
+	case c.Hex == "", profile == termenv.Ascii, profile == termenv.ANSI && c.ANSI == NoANSI:
 		return ""
 	case profile == termenv.ANSI:
 		return termenv.ANSIColor(c.ANSI).Sequence(background)

@@ -2,14 +2,18 @@ package scene
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/muesli/termenv"
 
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/ringlayout"
+	"raftviz/ui/paint"
 )
 
 // This file has laws of the picture in view 1.
@@ -113,5 +117,13 @@ func TestTheHeaderHasTheWarningThenTheSettingsThenTheSeed(t *testing.T) {
 		if got := Draw(f, c.columns, 24).Render(grid.Plain()); !strings.Contains(got, c.want) {
 			t.Errorf("the header lacks %q:\n%s", c.want, got)
 		}
+	}
+}
+
+func TestOnlyTheActiveTabIsInverseWithoutColours(t *testing.T) {
+	plain, _ := paint.Named(paint.NoColor)
+	bar := Draw(ringAfter(t, "cluster"), 80, 24).Rows(0, 1).Render(grid.NewPalette(plain.Look(true), termenv.Ascii))
+	if inverse := regexp.MustCompile(`;7m([^\x1b]*)`).FindAllStringSubmatch(bar, -1); len(inverse) != 1 || inverse[0][1] != " 1 ring " {
+		t.Errorf("the top bar is %q", bar)
 	}
 }

@@ -101,9 +101,16 @@ func drawTopBar(f *frame.Frame, c grid.Canvas, l *frame.Layout) (isDescribed boo
 	case !isInHeader && !isDescribed:
 		isDescribed = drawDescription(f, c, l, x)
 	}
-	c.Select()
+	c.Restyle(onTopBar)
 	c.Sub(active).Restyle(func(grid.Style) grid.Style { return paint.Filled(paint.Accent) })
 	return isDescribed
+}
+
+func onTopBar(s grid.Style) grid.Style {
+	if s == paint.Text || s == paint.Dim {
+		return paint.TopBar
+	}
+	return paint.TopBarKey
 }
 
 // drawDescription says at the end of a row what the cluster is, if there is room from column x on. It reports whether there is.
