@@ -47,7 +47,7 @@ func receive(t testing.TB, s *sender, r *reader) (list []*cluster.RemoteStep) {
 // singleNode returns a paused live cluster of one member, which is leader.
 func singleNode(t testing.TB) *cluster.Lab {
 	t.Helper()
-	c, err := live.Start(live.Config{Settings: live.Defaults(1), Peers: []string{"http://127.0.0.1:0"}, Node: 1, DataDir: t.TempDir(), Tick: testTick})
+	c, err := live.Start(live.Config{Settings: live.Defaults(1), Peers: []string{"http://127.0.0.1:0"}, Node: 1, DataDir: t.TempDir(), Tick: testTick()})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -20,8 +20,13 @@ import (
 
 func TestMain(m *testing.M) { labtest.MainWithSmallWAL(m) }
 
-// testTick makes elections short.
-const testTick = 25 * time.Millisecond
+// testTick makes elections short. With the race detector, which runs the short tests, a Ready can take as long as such a timeout.
+func testTick() time.Duration {
+	if testing.Short() {
+		return 100 * time.Millisecond
+	}
+	return 25 * time.Millisecond
+}
 
 // process is a member with a Cluster of its own, as if it ran in a process of its own.
 type process struct {
@@ -68,7 +73,7 @@ func (p *processes) start(id int) {
 	p.Helper()
 	s := live.Defaults(len(p.peers))
 	s.Snapshot, s.CatchUp = 40, 10
-	c := live.Config{Settings: s, Peers: p.peers, Node: view.NodeID(id), DataDir: p.dirs[id-1], Tick: testTick}
+	c := live.Config{Settings: s, Peers: p.peers, Node: view.NodeID(id), DataDir: p.dirs[id-1], Tick: testTick()}
 	if p.change != nil {
 		p.change(&c)
 	}
@@ -123,7 +128,7 @@ func (p *processes) lab(id int) *cluster.Live { return p.members[id-1].Lab() }
 // await waits until a condition holds. The test fails after a minute. what describes the condition.
 func (p *processes) await(what string, holds func() bool) {
 	p.Helper()
-	for deadline := time.Now().Add(time.Minute); !holds(); time.Sleep(testTick) {
+	for deadline := time.Now().Add(time.Minute); !holds(); time.Sleep(testTick()) {
 		if time.Now().After(deadline) {
 			for i, m := range p.members {
 				if m == nil {
