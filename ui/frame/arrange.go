@@ -291,11 +291,14 @@ func arrangeKeyValue(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
 	panes[StoresPane], panes[OperationsPane] = above(body, rows)
 }
 
+// usualRecovery is the height of a recovery below the files, with its notes on snapshots.
+const usualRecovery = 8
+
 // arrangeDisk shows the selected node's files, and what a restart would recover. A large screen
 // has the calls of the Ready that writes the files, too.
 func arrangeDisk(body grid.Rect, _ needs, panes *[Panes]grid.Rect) {
 	if body.W < minPair {
-		panes[FilesPane], panes[RecoveryPane] = above(body, body.H*2/3)
+		panes[FilesPane], panes[RecoveryPane] = above(body, max(body.H*2/3, body.H-usualRecovery))
 		return
 	}
 	panes[FilesPane], body = beside(body, body.W*5/8)

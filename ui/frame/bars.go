@@ -36,12 +36,16 @@ func (s *Screen) bars() bars {
 		b = s.framedBars()
 	}
 	b.curl = rowIf(s.CurlWidth > 0 && s.CurlWidth < s.W && s.H >= minPanesHeight)
+	const forFrames = 2
 	wanted := s.rowsOfPicture()
-	if s.isSmall() || wanted > 0 && s.H-b.height()-s.Lesson < wanted {
+	lacksRows := func(more int) bool { return wanted > 0 && s.H-b.height()-s.Lesson < wanted+more }
+	if s.isSmall() || lacksRows(0) {
 		b.tabs, b.timeline = 0, 0
 	}
-	const forFrames = 2
-	if needsRow := wanted > 0 && s.H-b.height()-s.Lesson < wanted+forFrames; needsRow && b.foot > 0 && !s.Slide.HasTimeline {
+	if b.foot > 0 && !s.Slide.HasTabs && lacksRows(forFrames) {
+		b.tabs = 0
+	}
+	if b.foot > 0 && !s.Slide.HasTimeline && lacksRows(forFrames) {
 		b.status = 0
 	}
 	return b
@@ -59,7 +63,7 @@ func (s *Screen) framedBars() bars {
 		hasTabs := uses.HasTabs || !s.Presented && s.H >= roomyHeight
 		return bars{header: rowIf(uses.HasAddress), tabs: rowIf(hasTabs), foot: 1, status: rowIf(uses.HasTimeline || s.H >= roomyHeight)}
 	}
-	return bars{tabs: rowIf(uses.HasTabs || s.H >= roomyHeight), foot: 1, status: 1}
+	return bars{tabs: 1, foot: 1, status: 1}
 }
 
 func rowIf(isWanted bool) int {

@@ -46,7 +46,7 @@ func (s *Screen) lessonReadyRows(height int) (fields, stages int) {
 		return clamp(height-1-minRingHeight, usualParts, partRows), 0
 	case s.NeedsReady:
 		return usualParts, stagesRow
-	case spare >= usualParts+rowIf(s.hasFrames() && !s.Presented): // a reader has the arrows first
+	case spare >= usualParts:
 		return usualParts, 0
 	}
 	return 0, 0

@@ -20,7 +20,7 @@ var (
 	unreadSource = regexp.MustCompile("(?s)^\\+\\+\\+.*?\\+\\+\\+|<!--.*?-->|```raft.*?```|```[^\n]*|::[^\n]*|\n(?:student|expect) [^\n]*")
 	linkTarget   = regexp.MustCompile(`\(raft:(?:field/(\w+))?[^)]*\)`)
 	// viewTabs matches the row with the names of the views.
-	viewTabs = regexp.MustCompile(`.*space-time.*`)
+	viewTabs = regexp.MustCompile(`.*5 progress.*`)
 	word     = regexp.MustCompile(`[A-Za-z]+(?:[-.][A-Za-z]+)*`)
 	// technicalName matches a word with an inner capital or dot, or a name that has the form of an English word.
 	technicalName = regexp.MustCompile(`.[A-Z]|\.|^(?:raftexample|kvstore|gob|goroutines?|Propose|Lookup|transport|snapshotter|no-op|stale|apply|applies)$`)

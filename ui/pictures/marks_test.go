@@ -61,7 +61,6 @@ func TestMarkedWordsAndTheirItemAreHighlightedTogether(t *testing.T) {
 	for _, tt := range []struct{ look, mark, item string }{
 		{"view=cluster", "node/2", "follower"},
 		{"view=cluster", "message/MsgApp", "App"},
-		{"view=cluster", "stage/send", "send"},
 		{"view=ring", "node/2", "n2"},
 		{"view=ring", "message/MsgApp", "MsgApp 2/6 x=1"},
 		{"view=ring", "message/MsgVote", "MsgVote"},
@@ -175,7 +174,7 @@ func TestAPictureThatLacksItsRingOrAFaultHasAWarning(t *testing.T) {
 
 func TestAMarkWhoseItemIsNotVisibleFailsTheCheck(t *testing.T) {
 	const hidden = "the item is not on a screen of 80x24"
-	for mark, want := range map[string]string{"record/11": hidden, "node/7": "the cluster has no node 7", "message/MsgSnap": hidden} {
+	for mark, want := range map[string]string{"stage/send": hidden, "node/7": "the cluster has no node 7", "message/MsgSnap": hidden} {
 		l, err := walkthrough.Parse("a.md", marked("view=cluster", "", "[It](raft:"+mark+")."))
 		if err != nil {
 			t.Fatal(err)

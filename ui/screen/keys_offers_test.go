@@ -68,14 +68,14 @@ func (s *screen) acceptOffer(r *rand.Rand) string {
 	var addItems func(key string, items []Item)
 	addItems = func(key string, items []Item) {
 		for _, it := range items {
+			if key == "m" && it.Key == removeKey && strings.Contains(it.Does, "the leader") && it.disabled == "" { // the list of the members asks first
+				id := s.M.view().Leader()
+				key, it := key+" "+it.Key, removalOf(s.M, id)
+				it.Key = fmt.Sprint(uint64(id))
+				addItems(key, []Item{it})
+				continue
+			}
 			if isChoice := !it.IsHeading && it.disabled == ""; isChoice && !it.Complete && !strings.HasPrefix(it.Line, "wipe") { // a wipe can violate safety
-				if key == "m" && it.Key == removeKey && strings.Contains(it.Does, "the leader") { // the list of the members asks first
-					id := s.M.view().Leader()
-					key, it := key+" "+it.Key, removalOf(s.M, id)
-					it.Key = fmt.Sprint(uint64(id))
-					addItems(key, []Item{it})
-					continue
-				}
 				if asksWhetherToWait := key != "f" && it.Act != nil; asksWhetherToWait {
 					offers, warned[key+" "+it.Key+" n"] = append(offers, append(strings.Fields(key), it.Key, "n")), true
 					continue

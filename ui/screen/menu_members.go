@@ -29,7 +29,7 @@ func memberItems(m *Model) []Item {
 	})
 	at := slices.IndexFunc(items, func(it Item) bool { return it.Key == removeKey })
 	if v := m.view(); items[at].Line == "remove "+v.Word(v.Leader()) {
-		items[at].Act, items[at].Does = askWhomToRemove, items[at].Does+" …"
+		items[at].Line, items[at].Complete, items[at].Act = "remove ", true, askWhomToRemove
 	}
 	other := Item{Key: "R", Does: m.T("remove another node"), Line: "remove ", Complete: true, Act: askWhomToRemove}
 	return slices.Insert(items, at+1, other)

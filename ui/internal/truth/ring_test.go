@@ -75,7 +75,7 @@ func ringChecks() checks {
 		"filled", "known as committed", "its node knows of the commit", ": term %d, index %d", ": term/index", "not final", "final",
 		"committed up to %d", "Committed up to %d. %s",
 		"The log is committed up to index %d. %s", "%s do not know that.",
-		"%s does not know that.", "%s; not known to %s", "%s; not known to all",
+		"%s does not know that.", "%s; not known to %s", "%s; not all know it",
 		"%d in flight", "%d more", "%d routine", "%d heartbeats and repeats", "1 heartbeat or repeat", "arrived", "%d arrived", "%d lost", "%s and %d more", "1 more client", "%d more clients", "in tick %d", "in 1 tick", "in %d ticks", "vote?", "yes", "no",
 		"client", "client waits", "client at %v", "waits for %s", "%d waiting", "no answer yet for %s", "has its answer: %s",
 		"%s paused", "numbers", "simpler", "beat", "%v of %d", "%v of new %d", "timed out", "timed out, new %d", "new: %d", "new timeout %d", "chk", "stale", "none", "%s waits", "%v's progress", "%v sees", "%v's %s", "not saved", "%s not saved", "index %s not saved", "missing", "save", "update", "joint, new voters %s",

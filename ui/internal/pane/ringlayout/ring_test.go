@@ -128,14 +128,18 @@ func TestTheLanesOfOneCornerShareNoCell(t *testing.T) {
 	})
 }
 
+// In its frame, a pentagon has no row for a wall below its top box. Its sides then get letters.
 func TestEachNodeCanBeWalledInAt80x24(t *testing.T) {
-	for nodes := 2; nodes <= SteadyNodes; nodes++ {
-		for alone := range nodes {
-			p, _ := Fit(Spec{W: 80, H: 12, Nodes: nodes, Level: WithNumbers})
-			sides := make([]int, nodes)
-			sides[alone] = 1
-			if wall, ok := p.Divide(sides); !ok || wall == nil {
-				t.Errorf("node %d of %d has no wall", alone, nodes)
+	for s, most := range map[Spec]int{{W: 80, H: 12}: SteadyNodes, {W: 78, H: 12, HasFrames: true}: SteadyNodes - 1} {
+		for s.Nodes = 2; s.Nodes <= most; s.Nodes++ {
+			for alone := range s.Nodes {
+				s.Level = WithNumbers
+				p, _ := Fit(s)
+				sides := make([]int, s.Nodes)
+				sides[alone] = 1
+				if wall, ok := p.Divide(sides); !ok || wall == nil {
+					t.Errorf("%+v: node %d has no wall", s, alone)
+				}
 			}
 		}
 	}

@@ -143,11 +143,10 @@ func (p *picture) findMarkedDissenters(source *view.Node) (all []*view.Node) {
 func (p *picture) formatVoters(n *view.Node) paint.Piece {
 	c, owner := n.Config, p.F("on %v: ", n.ID)
 	if c.Joint() {
-		text := owner + p.F("old voters %s, new %s", p.formatNodes(c.Outgoing), p.formatNodes(c.Voters))
-		if grid.Width(text) >= p.plan.List.W {
-			text = owner + p.F("joint, new voters %s", p.formatNodes(c.Voters))
-		}
-		return paint.In(paint.Warn, text)
+		both := func(old string) string { return owner + p.F("old voters %s, new %s", old, p.formatNodes(c.Voters)) }
+		onlyNew := owner + p.F("joint, new voters %s", p.formatNodes(c.Voters))
+		text := grid.Fit(p.plan.List.W-1, both(p.formatNodes(c.Outgoing)), both(p.notation.Nodes(c.Outgoing, true)), "")
+		return paint.In(paint.Warn, cmp.Or(text, onlyNew))
 	}
 	text := owner + p.F("voters %s", p.formatNodes(c.Voters))
 	if len(c.Learners) > 0 {
