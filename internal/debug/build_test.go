@@ -4,6 +4,7 @@ package debug_test
 
 import (
 	"maps"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -81,6 +82,21 @@ func TestAVendoredProgramRunsUnlessItsLibraryDoesNotFit(t *testing.T) {
 	replace("/go.mod", "raft/v3 v3.5.", "raft/v3 v3.9.")
 	replace("/vendor/modules.txt", "raft/v3 v3.5.", "raft/v3 v3.9.")
 	refused(t, dir, "supported are the versions 3.5, 3.6 and 3.7")
+}
+
+func TestARaftThatDoesNotFitIsRefusedBeforeTheProgramIsCompiled(t *testing.T) {
+	labtest.OnlyLong(t)
+	t.Parallel()
+	const raft = "go.etcd.io/etcd/raft/v3"
+	dir := module(t, edited(t, advance, "nod.Advance()"))
+	if err := os.CopyFS(dir+"/fork", os.DirFS(runGo(t, dir, "list", "-f", "{{.Dir}}", raft))); err != nil {
+		t.Fatal(err)
+	}
+	runGo(t, dir, "mod", "edit", "-replace", raft+"=./fork")
+	write(t, dir+"/fork/raft.go", strings.ReplaceAll(read(dir+"/fork/raft.go"), "heartbeatElapsed", "sinceHeartbeat"))
+	refused(t, dir, "run: go mod edit -dropreplace "+raft)
+	write(t, dir+"/fork/raft.go", read(dir+"/fork/raft.go")+"var _ int = own")
+	refused(t, dir, "the program does not compile")
 }
 
 func TestABuildAndARunChangeNoFileOfTheUser(t *testing.T) {

@@ -146,6 +146,11 @@ func (b *builder) compile(executable string, l *libraries) error {
 	if err != nil {
 		return err
 	}
+	if l.raft.Module.releaseLine() == "" { // raft alone shows much sooner that its hooks do not fit
+		if _, err := b.runOnModule("build", "-trimpath", "-overlay", file, l.raft.ImportPath); err != nil && placeInHook.MatchString(err.Error()) {
+			return l.errMisfit(err)
+		}
+	}
 	_, failure := b.runOnModule("build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-overlay", file, "-o", executable, ".")
 	if failure == nil {
 		return nil

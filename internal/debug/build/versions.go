@@ -88,29 +88,40 @@ func addFields(fields map[string]string, f *ast.File) {
 // placeInHook matches the place of an error in a temporary file of the overlay.
 var placeInHook = regexp.MustCompile(`^.*raftviz_\w+\.go:\d+(:\d+)?: `)
 
-// errMisfit returns the error for hooks that do not compile. It names a release for each library that is none.
+// errMisfit returns the error for hooks that do not compile. If raft or etcd is no release, it names the commands that get one.
 func (l *libraries) errMisfit(cause error) error {
 	misfit := say.Errorf("the hooks of raftviz do not fit raft %s and etcd %s: %s",
 		l.raft.Module.version(), l.wal.Module.version(), placeInHook.ReplaceAllString(cause.Error(), ""))
-	var commands, releases []string
-	for _, m := range []*goModule{l.raft.Module, l.wal.Module} {
-		if m.releaseLine() != "" || m.Main { // "go get" cannot change a module of the workspace
-			continue
-		}
-		if m.Replace != nil {
-			commands = append(commands, "go mod edit -dropreplace "+m.Path)
-		}
-		releases = append(releases, m.Path+"@"+l.releaseFor(m))
-	}
-	if releases == nil {
+	if !l.raft.Module.needsRelease() && !l.wal.Module.needsRelease() {
 		return misfit
 	}
-	commands = append(commands, "go get "+strings.Join(releases, " "))
-	if l.isVendored() {
-		commands = append(commands, "go mod vendor")
+	var drops, releases []string
+	for _, m := range l.modules {
+		release := m.Path + "@" + l.releaseFor(m)
+		isPinned := m.Replace != nil && !m.Main // it would keep its code, which fits only the present versions of the others
+		goesWithRaft := m.Path == l.raft.Module.Path || isOfEtcd(m)
+		if !goesWithRaft || !isPinned && !m.needsRelease() || slices.Contains(releases, release) {
+			continue
+		}
+		if releases = append(releases, release); isPinned {
+			drops = append(drops, "-dropreplace "+m.Path)
+		}
 	}
-	return say.Errorf("%w; the oldest release that fits is v%s.0; to get one for your program, run: %s", misfit, l.line(), strings.Join(commands, " && "))
+	commands := "go get " + strings.Join(releases, " ") + " ." // the program's packages can need further checksums
+	if drops != nil {
+		commands = "go mod edit " + strings.Join(drops, " ") + " && " + commands
+	}
+	if l.isVendored() {
+		commands += " && go mod vendor"
+	}
+	return say.Errorf("%w; the oldest release that fits is v%s.0; to get one, change to your program's folder and run: %s", misfit, l.line(), commands)
 }
+
+// needsRelease reports whether a module has no release's code, and "go get" can change that. It cannot in a workspace.
+func (m *goModule) needsRelease() bool { return m.releaseLine() == "" && !m.Main }
+
+// isOfEtcd reports whether a module is in etcd's repository.
+func isOfEtcd(m *goModule) bool { return strings.HasPrefix(m.Path, "go.etcd.io/etcd/") }
 
 // line returns the first two numbers of the releases that have the program's import path of raft, and its types.
 func (l *libraries) line() string {
@@ -123,7 +134,6 @@ func (l *libraries) line() string {
 // releaseFor returns the oldest release of a module that goes with the program's other modules. Those of etcd's repository
 // compile only with each other's release, and "go get" would downgrade some of them for an older one.
 func (l *libraries) releaseFor(m *goModule) string {
-	isOfEtcd := func(m *goModule) bool { return strings.HasPrefix(m.Path, "go.etcd.io/etcd/") }
 	patch := 0
 	for _, other := range l.modules {
 		number := releaseNumber.FindStringSubmatch(other.Version)

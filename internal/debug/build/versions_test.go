@@ -76,7 +76,7 @@ func TestOnlyAReleaseIsJudgedByItsNumber(t *testing.T) {
 
 func TestAMisfitNamesTheWayToARelease(t *testing.T) {
 	alpha, server := moduleAt(raftPath35, "v3.5.0-alpha.0"), moduleAt(serverPath, "v3.5.37")
-	const advice = "; the oldest release that fits is v%s.0; to get one for your program, run: "
+	const advice = "; the oldest release that fits is v%s.0; to get one, change to your program's folder and run: "
 	advice35, advice36 := fmt.Sprintf(advice, "3.5"), fmt.Sprintf(advice, "3.6")
 	for name, tt := range map[string]struct {
 		raft, server goModule
@@ -86,13 +86,13 @@ func TestAMisfitNamesTheWayToARelease(t *testing.T) {
 		"releases":    {moduleAt(raftPath35, "v3.5.37"), server, false, ""},
 		"a workspace": {goModule{Path: raftPath35, Main: true}, server, false, ""},
 		"alphas": {alpha, moduleAt(serverPath, alpha.Version), false,
-			advice35 + "go get go.etcd.io/etcd/raft/v3@v3.5.0 go.etcd.io/etcd/server/v3@v3.5.0"},
-		"etcd of another line": {alpha, moduleAt(serverPath, "v3.6.8"), false, advice35 + "go get go.etcd.io/etcd/raft/v3@v3.5.0"},
-		"vendored":             {alpha, server, true, advice35 + "go get go.etcd.io/etcd/raft/v3@v3.5.37 && go mod vendor"},
+			advice35 + "go get go.etcd.io/etcd/raft/v3@v3.5.0 go.etcd.io/etcd/server/v3@v3.5.0 ."},
+		"etcd of another line": {alpha, moduleAt(serverPath, "v3.6.8"), false, advice35 + "go get go.etcd.io/etcd/raft/v3@v3.5.0 ."},
+		"vendored":             {alpha, server, true, advice35 + "go get go.etcd.io/etcd/raft/v3@v3.5.37 . && go mod vendor"},
 		"replaced": {moduleAt(raftPath35, "v3.5.9").replacedBy(raftPath35, alpha.Version), server, false,
-			advice35 + "go mod edit -dropreplace go.etcd.io/etcd/raft/v3 && go get go.etcd.io/etcd/raft/v3@v3.5.37"},
+			advice35 + "go mod edit -dropreplace go.etcd.io/etcd/raft/v3 && go get go.etcd.io/etcd/raft/v3@v3.5.37 ."},
 		"raft's own repository": {moduleAt(raftPath, placeholder), moduleAt(serverPath, "v3.6.8"), false,
-			advice36 + "go get go.etcd.io/raft/v3@v3.6.0"},
+			advice36 + "go get go.etcd.io/raft/v3@v3.6.0 ."},
 	} {
 		raft := packageWith(t, tt.raft, code35)
 		if tt.isVendored {
@@ -106,5 +106,23 @@ func TestAMisfitNamesTheWayToARelease(t *testing.T) {
 		if want := tt.server.Version + ": r.x undefined" + tt.want; !strings.HasSuffix(err.Error(), want) {
 			t.Errorf("%s: the error is %q, want the end %q", name, err, want)
 		}
+	}
+}
+
+func TestTheAdviceDropsEachPinOfEtcdsModules(t *testing.T) {
+	const pkgPath, boltPath = "go.etcd.io/etcd/pkg/v3", "go.etcd.io/bbolt"
+	pkg := moduleAt(pkgPath, "v3.6.0-rc.0").replacedBy(pkgPath, "v3.6.0-alpha.0")
+	l, err := librariesOf([]*goPackage{
+		{Module: &pkg}, {Module: &pkg}, {Module: new(moduleAt(boltPath, "v1.4.0").replacedBy("../bolt", ""))},
+		packageWith(t, moduleAt(raftPath, "v3.6.0").replacedBy(raftPath, "v3.0.0-20221201111702-eaa6808e1f7a"), code35),
+		{ImportPath: walPath, Module: new(moduleAt(serverPath, "v3.6.1").replacedBy(serverPath, "v3.6.1"))},
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := fmt.Sprintf("run: go mod edit -dropreplace %s -dropreplace %s -dropreplace %s && go get %[1]s@v3.6.1 %[2]s@v3.6.0 %[3]s@v3.6.1 .",
+		pkgPath, raftPath, serverPath)
+	if err := l.errMisfit(errors.New("r.x undefined")); !strings.HasSuffix(err.Error(), want) {
+		t.Errorf("the error is %q, want the end %q", err, want)
 	}
 }
