@@ -100,8 +100,9 @@ var exampleErrors = map[string]string{
 	"stall 1 30 lane=append":  "stall: a node has lanes only with AsyncStorageWrites",
 	"wipe 2":                  "wipe: n2 is up",
 
-	"violated election-safety": "violated: election-safety holds",
-	"got-stale":                "got-stale: does not hold",
+	"violated election-safety":  "violated: election-safety holds",
+	"breached save-before-send": "breached: does not hold",
+	"got-stale":                 "got-stale: does not hold",
 }
 
 func TestEveryExampleRuns(t *testing.T) {

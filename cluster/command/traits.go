@@ -61,6 +61,7 @@ const (
 	AddsNote         // It adds a step that has only a text.
 	ChecksSafety     // It checks and prints all safety properties.
 	ExpectsViolation // It fails unless PROPERTY was violated.
+	ExpectsBreach    // It fails unless OBLIGATION was breached.
 	SearchesSteps    // It fails unless COND held after any step.
 	MarksStudent     // It marks the place of a student's commands.
 	GoesForward      // It shows the step that is STEPS later.

@@ -123,11 +123,12 @@ var (
 	// aFile is the path of a file. It has its own value, so that Spec.NamesFiles recognizes it.
 	aFile = func() *Type { t := *nonEmptyText; return &t }()
 
-	yesOrNo   = oneOf(true, false)
-	aStage    = oneOf(view.AllStages()...)
-	aLane     = oneOf(view.Lanes()...)
-	aRule     = oneOf(rule.Every.Rules()...)
-	aProperty = oneOf(view.Properties()...)
+	yesOrNo      = oneOf(true, false)
+	aStage       = oneOf(view.AllStages()...)
+	aLane        = oneOf(view.Lanes()...)
+	aRule        = oneOf(rule.Every.Rules()...)
+	aProperty    = oneOf(view.Properties()...)
+	anObligation = oneOf(rule.Obligations()...)
 )
 
 // oneOf returns a type that accepts these values by their names.

@@ -44,6 +44,8 @@ func sentenceFor(c command.Command, number int) say.Sayer {
 	switch {
 	case c.Spec.Does(command.ExpectsViolation):
 		return say.New("the property %v is violated", c.Args["PROPERTY"])
+	case c.Spec.Does(command.ExpectsBreach):
+		return say.New("a node has breached %v", c.Args["OBLIGATION"])
 	case c.Spec.Does(command.SearchesGets):
 		return say.Word("a get has missed an acknowledged put")
 	case c.Condition() == nil:

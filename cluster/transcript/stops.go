@@ -10,10 +10,12 @@ import (
 	"raftviz/cluster/debuggee"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
+	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 )
 
-// failure is the error for what a script does not expect: a user's code has panicked or ended, or a repair fails.
+// failure is the error for what a script does not expect: a user's code has panicked, ended or breached the Ready contract,
+// or a repair fails.
 type failure struct {
 	*command.Unmet
 	// reason is for the summary.
@@ -35,6 +37,8 @@ type stop struct {
 // not hold there without the stop.
 type stops struct {
 	script *script.Script
+	// isSaved is set for a saved session that nobody has changed.
+	isSaved bool
 	// conditions has those of the checks.
 	conditions []*condition.Condition
 	// line is the line that runs.
@@ -42,10 +46,12 @@ type stops struct {
 	// open has the stops that no check has expected so far. handlerPanics counts all those of handlers.
 	open          []stop
 	handlerPanics int
+	// breach is the first one that the script does not expect, nil for none.
+	breach *script.Error
 }
 
 func newStops(of *script.Script) *stops {
-	s := &stops{script: of}
+	s := &stops{script: of, isSaved: session.StoredIn(of).IsIntact()}
 	for _, l := range of.Lines {
 		if c := l.Command.Condition(); c != nil {
 			s.conditions = append(s.conditions, c.Fresh())
@@ -64,11 +70,27 @@ func (s *stops) see(lab *cluster.Lab, step *view.Step) {
 			s.add(say.New("%v stopped: %s", n.ID, n.Failure), withoutFailure(n.Failure.String()))
 		}
 	}
+	for _, b := range lab.Breaches(step.Step) {
+		if b.Step == step.Step && s.breach == nil && s.failsOn(lab, b) {
+			s.breach = s.errorOf(say.New(`%s; to expect it, end the script with "breached %v"`, b, b.Obligation),
+				"the script does not expect a breach of the Ready contract")
+		}
+	}
 	for _, text := range lab.HandlerPanics(step.Step)[s.handlerPanics:] {
 		s.handlerPanics++
 		s.add(text, withAnswer)
 	}
 	s.open = slices.DeleteFunc(s.open, func(x stop) bool { return s.needs(&step.View, x.without(step.View)) })
+}
+
+// failsOn reports whether a user's code has made a breach that the script does not expect. raftviz's own nodes breach the contract
+// only if the script asks for that, and a saved session only repeats what its user has seen.
+func (s *stops) failsOn(lab *cluster.Lab, b *view.Breach) bool {
+	isOfUser := lab.Program() != nil || b.Source != nil && lab.Step(b.Step).Source() == nil // a recording has a Source too
+	expects := func(l script.Line) bool {
+		return l.Command.Spec.Does(command.ExpectsBreach) && l.Command.Args["OBLIGATION"] == b.Obligation
+	}
+	return isOfUser && !s.isSaved && !slices.ContainsFunc(s.script.Lines, expects)
 }
 
 func (s *stops) add(text *say.Text, without func(view.View) *view.View) {
@@ -120,6 +142,9 @@ func (s *stops) verdict(lab *cluster.Lab, err error) error {
 	}
 	if err != nil || lab == nil {
 		return err
+	}
+	if s.breach != nil {
+		return s.breach
 	}
 	plan, _ := lab.Plan(lab.Len() - 1)
 	switch {

@@ -48,3 +48,34 @@ func TestAScriptFailsIfItDoesNotExpectTheEndOfTheProgram(t *testing.T) {
 		t.Errorf("after a panic at the start, the error is %v", err)
 	}
 }
+
+func TestAScriptFailsIfItDoesNotExpectABreach(t *testing.T) {
+	labtest.OnlyLong(t)
+	t.Parallel()
+	p := smallNode(t, sendFirst...)
+	errorOf := func(text string) error {
+		return transcript.Run(t.Context(), must(script.Parse("s", text)), start(t, p).Session, io.Discard, transcript.Quiet)
+	}
+	for lines, want := range map[string]string{
+		"settle":                              "",
+		elected + "put x 1":                   `s:3: n2 breached save-before-send`,
+		elected + "breached save-before-send": "",
+		elected + "breached send-all":         "no breach of send-all was seen",
+		elected + "expect leader == 7":        "does not hold",
+		"settle; breached save-before-send":   "no breach of save-before-send was seen",
+	} {
+		err := errorOf(strings.Join(labtest.Lines(lines), "\n"))
+		if want == "" && err != nil || want != "" && (transcript.ExitStatus(err) != transcript.ExitUnmet || !strings.Contains(err.Error(), want)) {
+			t.Errorf("%s: the error is %v, want %q", lines, err, want)
+		}
+	}
+	r := start(t, p)
+	r.do(elected + "put x 1")
+	saved := must(r.Saved())
+	if err := errorOf(saved); err != nil {
+		t.Errorf("a saved session fails: %v", err)
+	}
+	if err := errorOf(strings.Replace(saved, "put x 1", "put x 2", 1)); transcript.ExitStatus(err) != transcript.ExitUnmet {
+		t.Errorf("an edited session has the error %v", err)
+	}
+}
