@@ -136,6 +136,8 @@ type Exit struct {
 	Panic    string
 	Place    *view.Source
 	LastLine string
+	// RealSeconds is set if the process has failed between two commands. It is the time from its start to the second one.
+	RealSeconds int
 }
 
 func (e *Exit) Error() string           { return e.Say().String() }
@@ -144,6 +146,11 @@ func (e *Exit) In(p say.Printer) string { return e.Say().In(p) }
 // Say returns the end of the process as a part of a sentence.
 func (e *Exit) Say() *say.Text {
 	switch {
+	case e.RealSeconds > 0:
+		plain := *e
+		plain.RealSeconds = 0
+		return say.New("%s; it ended between two steps: its own timers use the real clock, which has run for %d s since its start, "+
+			"also without ticks; if one of them is a timeout, raise it", plain.Say(), e.RealSeconds)
 	case e.Panic != "" && e.Place != nil:
 		return say.New("%s (%s)", e.Panic, e.Place.String())
 	case e.Panic != "":

@@ -122,3 +122,20 @@ func TestTheFilesOfANodeHaveNoLink(t *testing.T) {
 		t.Errorf("a link is accepted (%v)", err)
 	}
 }
+
+func TestOnlyAFailureBetweenTwoCommandsNamesTheRealClock(t *testing.T) {
+	const ends = `; printf '\0raftviz\0\n'; exec 3<&-; echo '{"Kind":"done"}' >&4; exit `
+	for script, namesClock := range map[string]bool{":" + ends + "1": true, ":" + ends + "0": false, ":" + endCommand + "; exit 1": false} {
+		p, err := shellHost(t, script).Start(debuggee.Place{ID: 1, LastPeer: 1})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if _, err := p.Exchange(wire.Command{Kind: wire.Start}); err != nil {
+			t.Fatal(err)
+		}
+		_, err = p.Exchange(wire.Command{Kind: wire.Tick})
+		if p.Kill(); err == nil || strings.Contains(err.Error(), "its own timers use the real clock") != namesClock {
+			t.Errorf("%s: the error is %v", script, err)
+		}
+	}
+}

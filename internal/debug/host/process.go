@@ -3,12 +3,14 @@ package host
 import (
 	"cmp"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strconv"
+	"syscall"
 	"time"
 
 	"raftviz/cluster/debuggee"
@@ -29,6 +31,7 @@ type process struct {
 	unread  io.LimitedReader
 	decoder *json.Decoder
 	output  *output
+	started time.Time
 }
 
 const (
@@ -66,7 +69,7 @@ func (h *Host) startProcess(place debuggee.Place, dir string) (*process, error) 
 		return nil, err
 	}
 	p := &process{host: h, place: place, cmd: cmd, group: g, commands: commands, notes: notes, notesIn: patientReader{from: notes}, output: readOutput(printed, h)}
-	p.unread.R, p.decoder = &p.notesIn, json.NewDecoder(&p.unread)
+	p.unread.R, p.decoder, p.started = &p.notesIn, json.NewDecoder(&p.unread), time.Now()
 	return p, nil
 }
 
@@ -92,18 +95,22 @@ func (p *process) Exchange(c wire.Command) ([]*wire.Note, error) {
 	}
 	_ = p.commands.SetDeadline(time.Now().Add(maxSilence))
 	p.notesIn.left = maxSilence
-	_ = json.NewEncoder(p.commands).Encode(c) // if the process has ended, its last notes can still be read
-	notes, err := p.readNotes()
+	hadEnded := errors.Is(json.NewEncoder(p.commands).Encode(c), syscall.EPIPE) && c.Kind != wire.Start
+	notes, err := p.readNotes() // also a process that has ended can have left notes
 	if err != nil {
 		p.Kill()
 	}
 	for _, line := range p.output.take() {
 		notes = append(notes, &wire.Note{Kind: wire.Output, Text: line})
 	}
-	if err != nil {
-		return notes, p.whyEnded(err)
+	if err == nil {
+		return notes, nil
 	}
-	return notes, nil
+	err = p.whyEnded(err)
+	if exit, hasExited := errors.AsType[*debuggee.Exit](err); hasExited && hadEnded && !exit.IsClean {
+		exit.RealSeconds = max(int(time.Since(p.started).Seconds()), 1)
+	}
+	return notes, err
 }
 
 // readNotes reads up to the note Done.
