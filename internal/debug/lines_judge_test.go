@@ -95,7 +95,7 @@ func asTold(l *linelog.Line, told string) string {
 		if field, isOfBox := strings.CutPrefix(match[1], "box."); i < 0 && isOfBox { // a method has it under the receiver's name
 			i = slices.IndexFunc(variables, func(v linelog.Variable) bool { return v.Name == "s."+field })
 		}
-		if i >= 0 && !variables[i].IsOld {
+		if i >= 0 && !variables[i].IsUnreadable {
 			text += " " + match[1] + "=" + variables[i].Value
 		}
 	}

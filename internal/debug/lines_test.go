@@ -82,7 +82,8 @@ func TestRecordedLines(t *testing.T) {
 	p := withCases(t)
 	for name, test := range map[string]func(run){
 		"a put has its lines and values":               showsAPut,
-		"a map that can be written is old":             marksAMapAsOld,
+		"a map that can be written is unknown":         marksAMapAsUnknown,
+		"a value of raft has a table":                  hasTables,
 		"a timer can write a map":                      survivesTimers,
 		"a library can write a map":                    survivesALibrary,
 		"only nil is nil, and only zero is left out":   tellsEmptyValuesApart,
@@ -112,7 +113,7 @@ func showsAPut(r run) {
 	if v := publish[len(publish)-1].Variables()[0]; v.Name != "entry" || v.Value != "2/5 (put x=1)" || !v.IsUsed {
 		r.t.Errorf("the first variable is %+v", v)
 	}
-	if whole := linelog.Whole(publish[len(publish)-1].Variables()[0]); !strings.HasPrefix(whole, `2/5 (put x=1) "`) {
+	if whole := linelog.Whole(publish[len(publish)-1].Variables()[0]); !strings.HasPrefix(whole, `Term:2 Index:5 Type:EntryNormal Data:(put x=1) "`) {
 		r.t.Errorf("the whole entry is %s", whole)
 	}
 	if found := linelog.Named("values", r.ran("s.values[c.Key] =")[0].Variables()); found[1].Name != "s.values" {
@@ -136,8 +137,8 @@ func showsAPut(r run) {
 	r.prints("restart 2; show lines 2", "func main() {", "id 1→2")
 }
 
-func marksAMapAsOld(r run) {
-	r.prints(elected+"http GET /run/block via 1; print leases on 1", `{"a":1, "b":1} (old`)
+func marksAMapAsUnknown(r run) {
+	r.prints(elected+"http GET /run/block via 1; print leases on 1", "n1 leases unknown: another goroutine")
 	if m := r.mapNamed("leases"); !m.IsOld {
 		r.t.Errorf("the map is not old")
 	}
@@ -145,9 +146,27 @@ func marksAMapAsOld(r run) {
 	if m := r.mapNamed("leases"); m.IsOld || maps.Collect(m.Items())["a"] != "2" {
 		r.t.Errorf("the map has %v, and IsOld is %v", maps.Collect(m.Items()), m.IsOld)
 	}
-	r.prints("http GET /run/decode via 1; print leases on 1", `{"a":2, "b":1} (old`)
+	r.prints("http GET /run/decode via 1; print leases on 1", "n1 leases unknown: another goroutine")
 	if got := r.do("http GET /run/feed via 1; print leases on 1"); !strings.HasSuffix(got, `{"a":2, "b":1, "c":3}`) {
 		r.t.Errorf("got %s", got)
+	}
+}
+
+func hasTables(r run) {
+	r.do(elected + "put x 1; settle; fill 7; settle")
+	var tables string
+	for _, l := range r.Lab().Lines(1).Lines {
+		for _, v := range l.Variables() {
+			tables += v.Table + "\n"
+		}
+	}
+	for _, want := range []string{
+		"len 2\n  [0] Type:MsgApp To:2 From:1 Term:2 LogTerm:2 Index:4 Commit:4\n      Entries len 1\n        [0] Term:2 Index:5 Type:EntryNormal Data:(put x=1)",
+		"\n  [4] Term:2 Index:10 Type:EntryNormal\n  [5…6]\n", "\n  Metadata Index:5 Term:2\n    ConfState Voters:[1, 2, 3]\n",
+	} {
+		if !strings.Contains(tables, want) {
+			r.t.Errorf("no table has %q", want)
+		}
 	}
 }
 
@@ -161,9 +180,10 @@ func survivesTimers(r run) {
 
 func survivesALibrary(r run) {
 	r.do(elected + strings.Repeat("http GET /run/insert via 1; ", 3))
-	isOld := func(l *linelog.Line) bool { return linelog.Named("leases", l.Variables())[0].IsOld }
-	if !slices.ContainsFunc(r.ran("// beside the library"), isOld) {
-		r.t.Error("the map was read at each line beside the library")
+	for _, l := range r.ran("// beside the library") {
+		if v := linelog.Named("leases", l.Variables())[0]; v.Value != `{"a":1}` && !v.IsUnreadable {
+			r.t.Errorf("beside the library, the map is %s", v.Value)
+		}
 	}
 	if got := r.do("print leases on 1"); !strings.HasSuffix(got, `{"a":1}`) {
 		r.t.Errorf("at rest, the map is %s", got)
@@ -375,5 +395,22 @@ func TestAStepWithItsLinesStaysWithinItsBudgetOfMemory(t *testing.T) {
 	each := (heap() - before) / (r.Lab().Len() - first)
 	if t.Logf("a step takes %d bytes", each); each > budgetBytes {
 		t.Errorf("want at most %d", budgetBytes)
+	}
+}
+
+// A start has many goroutines that can run, and their order differs from run to run.
+func TestTheRestoredStoreOfRaftexampleIsKnownInEachRun(t *testing.T) {
+	labtest.OnlyLong(t)
+	t.Parallel()
+	r := start(t, buildWithLines(t, "raftexample"))
+	r.do("cluster snapshot=3 catchup=1; " + elected + "put a 1; put b 2; put c 3; put d 4; settle")
+	for range labtest.Size(8, 100) {
+		r.do("crash 1; restart 1")
+		for _, l := range r.Lab().Lines(1).In(r.At()) {
+			if i := slices.IndexFunc(l.Variables(), func(v linelog.Variable) bool { return v.IsUnreadable }); i >= 0 {
+				t.Fatalf("%s is unknown at %v", l.Variables()[i].Name, l.Source)
+			}
+		}
+		r.prints("show lines 1", `s.kvStore {}→{"/a":"1", "/b":"2", "/c":"3", "/d":"4"}`)
 	}
 }

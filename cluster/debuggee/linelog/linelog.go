@@ -119,7 +119,7 @@ type Goroutine struct {
 type Map struct {
 	Name string
 	Len  int
-	// IsOld is set if it was not safe to read the map. It then has its last known content.
+	// IsOld is set if it was not safe to read the map. It then has its last known content, which must not be shown.
 	IsOld bool
 	// items is a *btree.Map. See kv.tree for why the type is hidden.
 	items any

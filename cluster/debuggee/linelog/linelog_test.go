@@ -35,8 +35,8 @@ func format(all []Variable) string {
 		if v.IsChanged {
 			word += "<" + v.Before
 		}
-		if v.IsOld {
-			word += "(old)"
+		if v.IsUnreadable {
+			word += "(unreadable)"
 		}
 		words = append(words, word)
 	}
@@ -56,11 +56,13 @@ func TestAVariableThatWasHiddenIsNotNew(t *testing.T) {
 	expect(t, g.Lines[1].Changes(), "")
 }
 
-func TestAnUnreadableVariableKeepsItsLastValueAsOld(t *testing.T) {
+func TestAnUnreadableVariableIsUnknownAndItsChangeIsFoundLater(t *testing.T) {
 	g := recorderOf(siteWith("m#1")).step(0, line(0, "1"), line(0, wire.Unreadable), line(0, wire.Unreadable), line(0, "2"))
-	expect(t, g.Lines[2].Variables(), "m=1(old)")
+	expect(t, g.Lines[2].Variables(), "m=(unreadable)")
 	expect(t, g.Lines[0].Changes(), "")
-	expect(t, g.Lines[3].Variables(), "m=2<1")
+	expect(t, g.Lines[3].Variables(), "m=2<?")
+	g = recorderOf(siteWith("m#1")).step(0, line(0, "1"), line(0, wire.Unreadable), line(0, "1"))
+	expect(t, g.Lines[2].Variables(), "m=1")
 }
 
 func TestAPublishedLineDoesNotChange(t *testing.T) {

@@ -2,6 +2,7 @@ package linelog
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"raftviz/cluster/debuggee/wire"
@@ -9,7 +10,26 @@ import (
 	"raftviz/cluster/view"
 )
 
-// This file finds the lines before which a process can crash.
+// This file finds the lines that a user names: to go there, or to crash a process before one.
+
+// SitesNamed returns the site of a word such as "raft.go:355", or the heads of the functions with a name such as "saveSnap" or
+// "rc.saveSnap". It returns nil and no error for any other word.
+func SitesNamed(t *Table, text string) (heads []*Site, err error) {
+	file, number, _ := strings.Cut(text, ".go:")
+	if line, err := strconv.Atoi(number); err == nil {
+		site, err := SiteAt(t, view.Source{File: file + ".go", Line: line})
+		return []*Site{site}, err
+	}
+	for _, head := range t.functions {
+		if head.Function == text {
+			return []*Site{head}, nil
+		}
+		if lastName(head.Function) == lastName(text) {
+			heads = append(heads, head)
+		}
+	}
+	return heads, nil
+}
 
 // SiteAt returns a listed site of a line. at.File can be the end of a path.
 func SiteAt(t *Table, at view.Source) (*Site, error) {
@@ -31,7 +51,7 @@ func SiteAt(t *Table, at view.Source) (*Site, error) {
 	case nearest.Line == at.Line:
 		return nearest, nil
 	case slices.ContainsFunc(t.sites, func(s *Site) bool { return s.File == files[0] && s.Line == at.Line }):
-		return nil, say.Errorf("the real clock runs %s, so a replay could not repeat a crash there", at.String())
+		return nil, say.Errorf("the real clock runs %s, so raftviz does not record it, and a replay could not repeat a crash there", at.String())
 	}
 	return nil, say.Errorf("no statement begins at %s; the nearest one is at %s:%d", at.String(), at.File, nearest.Line)
 }

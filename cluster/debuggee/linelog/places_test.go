@@ -1,10 +1,12 @@
 package linelog
 
 import (
+	"strconv"
 	"strings"
 	"testing"
 
 	"raftviz/cluster/debuggee/wire"
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
@@ -30,6 +32,24 @@ func TestALineIsFoundByTheEndOfItsPath(t *testing.T) {
 		}
 		if !strings.HasPrefix(got, want) {
 			t.Errorf("%s gives %q, want %q", &at, got, want)
+		}
+	}
+}
+
+func TestAWordNamesALineOrTheFunctionsWithItsLastPart(t *testing.T) {
+	table := NewTable([]*wire.Site{
+		{File: "n/a.go", Line: 1, Function: "node.load", IsEntry: true}, {File: "n/a.go", Line: 2, Function: "node.load"},
+		{File: "n/a.go", Line: 5, Function: "store.load", IsEntry: true},
+	})
+	for word, want := range map[string]string{
+		"a.go:2": "2", "load": "15", "rc.load": "15", "store.load": "5", "oad": "", "a.go": "", "a.go:x": "", "a.go:3": "error", "b.go:1": "error",
+	} {
+		got := "error"
+		if sites, err := SitesNamed(table, word); err == nil {
+			got = strings.Join(say.Each(sites, func(s *Site) string { return strconv.Itoa(s.Line) }), "")
+		}
+		if got != want {
+			t.Errorf("%s gives %q, want %q", word, got, want)
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 	"sync/atomic"
 
 	"github.com/tidwall/btree"
@@ -57,8 +58,8 @@ func (p *process) addRun(run wire.Run, step int) {
 
 func (l *Line) isListed() bool { return l != nil && l.Goroutine != 0 }
 
-// stateOf shares what it can with the last run of the call, and with that of the site. An unreadable variable gets its last
-// known text.
+// stateOf shares what it can with the last run of the call, and with that of the site. An unreadable variable keeps its last
+// known text behind its mark, so that a later line finds its change.
 func (p *process) stateOf(l *Line, texts []string, last *Line) *state {
 	now := &state{make([]string, len(texts)), p.memory.lasting}
 	earlier := []*state{cmp.Or(p.states[l.Site], &state{})}
@@ -67,7 +68,7 @@ func (p *process) stateOf(l *Line, texts []string, last *Line) *state {
 	}
 	for i, text := range texts {
 		if text == wire.Unreadable && i < l.code.Locals {
-			text = markedOld(last.textOfLocal(l.code.Variables[i]))
+			text = markUnreadable(last.textOfLocal(l.code.Variables[i]))
 		}
 		now.values[i] = p.decode(text)
 		for _, s := range append(earlier, now) {
@@ -92,11 +93,8 @@ func (s *state) equals(other *state) bool {
 	return slices.Equal(s.values, other.values) && slices.Equal(s.lasting, other.lasting)
 }
 
-func markedOld(text string) string {
-	if variableOf("", text).IsOld {
-		return text
-	}
-	return wire.Unreadable + text
+func markUnreadable(text string) string {
+	return wire.Unreadable + strings.TrimPrefix(text, wire.Unreadable)
 }
 
 // compare finds what has changed between two runs of a call. lastingBefore is from the last run of any call.
@@ -132,9 +130,9 @@ func (p *process) compare(last, l *Line, run wire.Run, lastingBefore []*lasting)
 	}
 }
 
-// changesSince leaves out the variables that were old, because an earlier line can have changed them.
+// changesSince leaves out the variables that were unreadable, because an earlier line can have changed them.
 func changesSince(before, now []*lasting) []Variable {
-	return slices.DeleteFunc(lastingChanges(before, now), func(v Variable) bool { return v.wasOld })
+	return slices.DeleteFunc(lastingChanges(before, now), func(v Variable) bool { return v.Before == unknownBefore })
 }
 
 // setLasting gets wire.Run.Lasting.
@@ -148,7 +146,7 @@ func (p *process) setLasting(all *[]wire.Variable, step int) {
 			return &lasting{v, !p.table.assigned[lastName(v.Name)]}
 		}
 		if v.Text == wire.Unreadable {
-			v.Text = markedOld(old.Text)
+			v.Text = markUnreadable(old.Text)
 		}
 		if v.Text == old.Text {
 			return old

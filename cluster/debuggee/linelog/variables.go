@@ -20,21 +20,23 @@ type Variable struct {
 	Value string
 	// Recorded is Value with all that was recorded, and with the marks of wire.BytesBegin.
 	Recorded string
-	// Before is the value before a change, "" for a new variable.
+	// Table has a value of raft in rows, with the same marks as Recorded. It is "" for other values.
+	Table string
+	// Before is the value before a change, "" for a new variable, and unknownBefore if it could not be read.
 	Before            string
 	IsUsed, IsChanged bool
 	// IsConstant is set if no line assigns it, and it has not changed since the step in which its process has started. It is
 	// also set for a value of a library, of which only the type is known.
 	IsConstant bool
-	// IsOld is set if another goroutine could have been writing it. Value is then the last known one.
-	IsOld bool
+	// IsUnreadable is set if the value is unknown because another goroutine could have been writing it.
+	IsUnreadable bool
 	// IsReady is set for a raft.Ready.
 	IsReady bool
 	// isOfOtherLine is set for a change that a callee or another goroutine has made.
 	isOfOtherLine bool
-	// wasOld is set if Before is only the last known value.
-	wasOld bool
 }
+
+const unknownBefore = "?"
 
 // lasting is a wire.Variable with the marks of its text.
 type lasting struct {
@@ -64,13 +66,21 @@ func short(text string) string {
 var showsBytes = strings.NewReplacer(wire.BytesBegin, " ", wire.BytesEnd, "")
 
 // Whole returns all that was recorded of a value, with the bytes of its data.
-func Whole(v Variable) string { return cmp.Or(showsBytes.Replace(v.Recorded), v.Value) }
+func Whole(v Variable) string { return showsBytes.Replace(cmp.Or(v.Table, v.Recorded, v.Value)) }
+
+// Items returns the rows of a table that begin the items of a list, without the bytes of their data.
+func Items(v Variable) []string {
+	return slices.DeleteFunc(strings.Split(bytesInText.ReplaceAllString(v.Table, ""), "\n"), func(row string) bool { return !strings.HasPrefix(row, "  [") })
+}
 
 // variableOf reads the marks of a text.
 func variableOf(key, text string) Variable {
 	v := Variable{}
 	v.Name, _, _ = strings.Cut(key, "#")
-	text, v.IsOld = strings.CutPrefix(text, wire.Unreadable)
+	if v.IsUnreadable = strings.HasPrefix(text, wire.Unreadable); v.IsUnreadable {
+		return v // the last known text follows, but it only serves to find a change
+	}
+	text, v.Table, _ = strings.Cut(text, wire.TableMark)
 	text, v.IsReady = strings.CutPrefix(text, wire.IsReady)
 	if text, v.IsConstant = strings.CutPrefix(text, wire.Opaque); v.IsConstant {
 		text = "(" + text + ")"
@@ -84,9 +94,12 @@ func changeOf(key, before, now string) (v Variable, isChanged bool) {
 	if before == now {
 		return v, false
 	}
-	old, v := variableOf(key, before), variableOf(key, now)
-	v.Before, v.IsChanged, v.wasOld = old.Value, true, old.IsOld
-	return v, v.Value != old.Value && v.Value != "" && !v.IsOld && !v.IsConstant
+	lastKnown, wasUnreadable := strings.CutPrefix(before, wire.Unreadable)
+	old, v := variableOf(key, lastKnown), variableOf(key, now)
+	if v.Before, v.IsChanged = old.Value, true; wasUnreadable {
+		v.Before = unknownBefore
+	}
+	return v, v.Value != old.Value && v.Value != "" && !v.IsConstant
 }
 
 // isSame reports whether two variables with different names can be one, such as "rc.appliedIndex" and "raftNode.appliedIndex".
@@ -128,7 +141,7 @@ func (l *Line) locals() (all []Variable) {
 // valueOf returns the value of an operand or a local variable, "" if it is unknown.
 func (l *Line) valueOf(name string) string {
 	for _, v := range append(l.operands(), l.locals()...) {
-		if v.Name == name && !v.IsOld {
+		if v.Name == name {
 			return v.Value
 		}
 	}
@@ -156,7 +169,7 @@ func withFields(locals, lasting []Variable) (all []Variable) {
 		// Its value is "(*raftNode)", or "(*kvStore = store)" if a variable of a package has the fields.
 		owner, isReplaced := strings.Trim(local.Value[strings.LastIndexByte(local.Value, ' ')+1:], "(*)")+".", false
 		for i, v := range lasting {
-			if field, isOwned := strings.CutPrefix(v.Name, owner); isOwned && local.IsConstant && !local.IsOld {
+			if field, isOwned := strings.CutPrefix(v.Name, owner); isOwned && local.IsConstant {
 				lasting[i].Name, isReplaced = local.Name+"."+field, true
 			}
 		}

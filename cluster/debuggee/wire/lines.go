@@ -110,6 +110,9 @@ const DataForm = "\x04%x:%d\x05%s\x06"
 // BytesBegin and BytesEnd enclose the bytes of some data, which only the whole form of a text shows.
 const BytesBegin, BytesEnd = "\x0e", "\x0f"
 
+// TableMark follows the text of an entry, a message, a snapshot or a list of these. The rest has the same value as a table.
+const TableMark = "\x1e"
+
 // Lines has what has run since the last such note. Rest is nil unless a command ends.
 type Lines struct {
 	Runs []Run `json:",omitempty"`

@@ -95,31 +95,33 @@ func Print(s Source, step int, n *view.Node) say.Sayer {
 		var b strings.Builder
 		b.WriteString(p.Say(title) + "\n")
 		for i := range rows {
-			printRow(&b, p, &rows[i], slices.Contains(rows[i].Stages, next))
+			mark := " "
+			if slices.Contains(rows[i].Stages, next) {
+				mark = "▶"
+			}
+			b.WriteString(mark + " " + strings.Join(rows[i].Format(p, printedWidth, printedBytes), "\n  ") + "\n")
 		}
 		return b.String()
 	})
 }
 
-// printRow writes the lines of a row, and then the bytes that they leave out.
-func printRow(b *strings.Builder, p say.Printer, r *Row, isNext bool) {
-	mark, label, gloss := " ", strings.Repeat(" ", r.LabelColumn())+r.Label, say.OneLine(p.Say(say.Cut(p.Say(r.Gloss), printedGloss)))
-	if isNext {
-		mark = "▶"
-	}
-	for _, line := range r.Lines(printedWidth) {
+// Format returns the lines of a row, and then the bytes that they leave out. The fields get a width, and the gloss follows them.
+func (r *Row) Format(p say.Printer, width, maxBytes int) (lines []string) {
+	label, gloss := strings.Repeat(" ", r.LabelColumn())+r.Label, say.OneLine(p.Say(say.Cut(p.Say(r.Gloss), printedGloss)))
+	for _, line := range r.Lines(width) {
 		text := fmt.Sprintf("%-*s%s", line.X, label, strings.Join(say.Each(line.Fields, Field.String), " "))
 		if r.Note != nil {
 			text = strings.TrimRight(text, " ") + " " + p.Say(r.Note)
 		}
-		b.WriteString(strings.TrimRight(fmt.Sprintf("%s %-*s  %s", mark, printedWidth, text, gloss), " ") + "\n")
-		mark, label, gloss = " ", "", ""
+		lines = append(lines, strings.TrimRight(fmt.Sprintf("%-*s  %s", width, text, gloss), " "))
+		label, gloss = "", ""
 	}
 	for _, f := range r.Fields {
 		if f.Bytes != nil && f.Value == formatSize(f.Bytes) {
-			fmt.Fprintf(b, "%*s%s=%s\n", r.LabelColumn()+3*indentColumns, "", f.Name, f.Quote(printedBytes))
+			lines = append(lines, fmt.Sprintf("%*s%s=%s", r.LabelColumn()+2*indentColumns, "", f.Name, f.Quote(maxBytes)))
 		}
 	}
+	return lines
 }
 
 // Quote returns the Bytes as a Go string in ASCII. If they are more than a limit, "…" follows the first ones.

@@ -68,13 +68,13 @@ func Change(v linelog.Variable) string {
 	return v.Before + "→" + v.Value
 }
 
-// Value returns the value of a variable, and says if it is unknown or old.
+// Value returns the value of a variable, and says if it is unknown.
 func Value(v linelog.Variable) say.Sayer {
 	switch {
+	case v.IsUnreadable:
+		return say.Word("unknown: another goroutine may be writing it")
 	case v.Value == "":
 		return say.Word("unknown")
-	case v.IsOld:
-		return say.New("%s (old: another goroutine may be writing it)", v.Value)
 	}
 	return say.New("%s", v.Value)
 }
@@ -92,7 +92,7 @@ func Variables(log *linelog.Log, step int) say.Sayer {
 	var text say.Lines
 	text.Append(&t)
 	for _, m := range log.After(step).Maps {
-		if slices.Contains(cut, m.Name) {
+		if slices.Contains(cut, m.Name) && !m.IsOld {
 			text.Linef("")
 			text.Append(items(m))
 		}
@@ -103,7 +103,7 @@ func Variables(log *linelog.Log, step int) say.Sayer {
 func items(m *linelog.Map) say.Sayer {
 	var t say.Table
 	for key, value := range m.Items() {
-		t.Row(m.Name+"["+key+"]", Value(linelog.Variable{Value: value, IsOld: m.IsOld}))
+		t.Row(m.Name+"["+key+"]", Value(linelog.Variable{Value: value}))
 	}
 	if m.Listed() < m.Len {
 		t.Row(say.New("… keys that were not recorded: %d", m.Len-m.Listed()))

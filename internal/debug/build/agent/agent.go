@@ -58,7 +58,6 @@ func read(from *os.File, to chan<- wire.Command) {
 func serve(commands <-chan wire.Command, output *os.File) {
 	for c := range commands {
 		laterSeconds.Store(int64(c.LaterSeconds))
-		noteCommand()
 		anchorDeadlines()
 		connect(c.Connected)
 		planHalt(c)

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
 	"strings"
 	"sync"
@@ -84,12 +85,21 @@ var (
 	handlers sync.Map
 )
 
-// reportDirectRequest is called when a goroutine enters the user's module. A command that sends a request lasts until that has
-// reached its handler, so a handler that begins at another time has another client.
-func reportDirectRequest() {
-	if asking.Load() == 0 && inHandler() {
-		write(wire.Note{Kind: wire.Direct})
+// reportDirectRequest gets the addresses of the arguments with which a goroutine enters the user's module. A command that sends a
+// request lasts until that has reached its handler, so a handler that begins at another time has another client.
+func reportDirectRequest(arguments []any) {
+	if asking.Load() != 0 || !inHandler() {
+		return
 	}
+	note := wire.Note{Kind: wire.Direct}
+	for _, argument := range arguments {
+		if r, isRequest := argument.(**http.Request); isRequest && *r != nil {
+			if local, isTCP := (*r).Context().Value(http.LocalAddrContextKey).(*net.TCPAddr); isTCP {
+				note.Port = local.Port
+			}
+		}
+	}
+	write(note)
 }
 
 // currentRequest returns the number of the request for which the caller proposes, 0 if that is not known.

@@ -146,7 +146,6 @@ func (f *Frame) joinThread() {
 	if threads[name] == nil {
 		threadCount++
 		threads[name] = &thread{name: name, number: threadCount}
-		reportDirectRequest()
 	}
 	f.thread, f.hasMutedCaller = threads[name], threads[name].isMuted
 	if f.depth = len(f.thread.stack); f.depth > 0 {
@@ -200,6 +199,9 @@ func (f *Frame) See(addresses ...any) {
 	s := f.next
 	if f.listsNext && f.thread == nil {
 		f.joinThread()
+	}
+	if s.IsEntry && f.thread != nil && f.depth == 0 {
+		reportDirectRequest(addresses)
 	}
 	r := newReader()
 	run := wire.Run{Site: s.Number, Received: f.endChannels(s.Case)}
@@ -335,7 +337,7 @@ func flushLines(endsCommand bool) {
 
 func describeRest() *wire.Rest {
 	r, rest := newReader(), &wire.Rest{}
-	r.othersRun = r.othersRun && countsRunnable() // otherwise the end of the command has to show that
+	r.isAtRest = true
 	for _, f := range frames {
 		if f.site.IsHeld { // other goroutines can have changed its variables since it has stopped
 			f.record(r, wire.Run{Site: f.site.Number}, f.site, f.addresses)

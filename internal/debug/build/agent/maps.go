@@ -6,13 +6,14 @@ import (
 	"reflect"
 	"slices"
 	"strconv"
+	"strings"
 
 	"raftviz/cluster/debuggee/wire"
 )
 
 // This file reads the lasting maps that have strings as keys.
 
-// listing has the keys of a map that raftviz knows. Of a large map it keeps the first ones, so that they stay the same.
+// listing has the keys of a map that raftviz knows. Of a large map it keeps the first ones that it has seen, so that they stay the same.
 type listing struct {
 	items  []item
 	hasKey map[string]bool
@@ -60,8 +61,7 @@ func (r *reader) changedMaps() (all []wire.Map) {
 		}
 		m := wire.Map{Name: l.Name, Set: map[string]string{}}
 		m.IsUnreadable = !r.try(func() {
-			if v := r.find(&l); v.IsValid() && r.mayReadMap() {
-				m.Len = v.Len()
+			if v := r.find(&l); v.IsValid() && r.mayRead(wire.Elements) {
 				now[l.Name].update(r, exported(v), &m)
 			}
 		})
@@ -71,9 +71,32 @@ func (r *reader) changedMaps() (all []wire.Map) {
 	return all
 }
 
+// copyItems returns the elements of the listed keys, and all other items if the listing has room for some.
+func (l *listing) copyItems(m reflect.Value) (elements []reflect.Value, others []item) {
+	kept := 0
+	for _, it := range l.items {
+		element := m.MapIndex(it.key.Convert(m.Type().Key())) // the name can mean a map of another type now
+		if element.IsValid() {
+			kept++
+		}
+		elements = append(elements, element)
+	}
+	for all := m.MapRange(); kept < wire.MaxListedKeys && kept+len(others) < m.Len() && all.Next(); {
+		if key := all.Key(); !l.hasKey[key.String()] {
+			others = append(others, item{key: key, element: all.Value()})
+		}
+	}
+	return elements, others
+}
+
 // update reads a map, and notes the changes. It quotes the keys, because JSON would damage bytes that are no text.
 func (l *listing) update(r *reader, m reflect.Value, changes *wire.Map) {
-	if m.Len() > smallMap && m.Len() == l.length && l.writes == writeCount {
+	if changes.Len = m.Len(); changes.Len > smallMap && changes.Len == l.length && l.writes == writeCount {
+		return
+	}
+	var elements []reflect.Value
+	var others []item
+	if !r.copyFromMap(m, func() { changes.Len = m.Len(); elements, others = l.copyItems(m) }) {
 		return
 	}
 	read := func(it *item, element reflect.Value) {
@@ -89,7 +112,7 @@ func (l *listing) update(r *reader, m reflect.Value, changes *wire.Map) {
 	}
 	for i := range l.items {
 		it := &l.items[i]
-		if element := m.MapIndex(it.key); element.IsValid() {
+		if element := elements[i]; element.IsValid() {
 			read(it, element)
 		} else {
 			changes.Deleted = append(changes.Deleted, strconv.Quote(it.key.String()))
@@ -99,13 +122,13 @@ func (l *listing) update(r *reader, m reflect.Value, changes *wire.Map) {
 	if changes.Deleted != nil {
 		l.items = slices.DeleteFunc(l.items, func(it item) bool { return !l.hasKey[it.key.String()] })
 	}
-	for all := m.MapRange(); len(l.items) < min(m.Len(), wire.MaxListedKeys) && all.Next(); {
-		if key := all.Key(); !l.hasKey[key.String()] {
-			l.items, l.hasKey[key.String()] = append(l.items, item{key: key}), true
-			read(&l.items[len(l.items)-1], all.Value())
-		}
+	// Go's order of the keys differs in each run.
+	slices.SortFunc(others, func(a, b item) int { return strings.Compare(a.key.String(), b.key.String()) })
+	for _, it := range others[:min(len(others), wire.MaxListedKeys-len(l.items))] {
+		l.items, l.hasKey[it.key.String()] = append(l.items, item{key: it.key}), true
+		read(&l.items[len(l.items)-1], it.element)
 	}
 	if !r.isBlocked {
-		l.length, l.writes = m.Len(), writeCount
+		l.length, l.writes = changes.Len, writeCount
 	}
 }

@@ -65,7 +65,7 @@ func noteRest(before goroutines, a activity) {
 func isQuiet() bool {
 	const maxYields = 3
 	for range maxYields {
-		yield()
+		runtime.Gosched()
 		now := countGoroutines()
 		othersWait := now.running == 1 && now.runnable == 0 && now.outsideGo == atRest.outsideGo
 		if othersWait {

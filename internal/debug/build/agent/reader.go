@@ -13,18 +13,18 @@ import (
 // reader reads the program's memory at one moment. Go ends a process that reads a map while another goroutine writes it, and
 // the agent does not know the program's locks. But its caller has linesMu, so each other goroutine can at most finish its
 // present statement. The reader does not touch what those statements can write, and calls no function of the user. A library
-// can write any map, so the reader looks through a map only while the other goroutines rest.
+// can write any map, so maps have a further guard: see copyFromMap.
 type reader struct {
 	// written has the Writes of these statements.
 	written []string
 	// isBlocked is set if the present value has a part that they can write.
 	isBlocked bool
-	// othersRun is set unless all other goroutines are known to rest.
-	othersRun bool
+	// isAtRest is set at the end of a command.
+	isAtRest bool
 }
 
 func newReader() *reader {
-	r := &reader{othersRun: canBeInterrupted()}
+	r := &reader{}
 	for _, f := range frames {
 		if f.writes != nil && !f.isSuspended {
 			r.written = append(r.written, f.writes.Writes...)
@@ -37,12 +37,6 @@ func newReader() *reader {
 func (r *reader) mayRead(name string) bool {
 	r.isBlocked = r.isBlocked || r.isWritten(name)
 	return !r.isBlocked
-}
-
-// mayReadMap reports whether it is safe to look through a map. Go can have interrupted a goroutine in the middle of a write.
-func (r *reader) mayReadMap() bool {
-	r.isBlocked = r.isBlocked || r.othersRun
-	return r.mayRead(wire.Elements)
 }
 
 func (r *reader) isWritten(name string) bool {
@@ -117,7 +111,7 @@ func (r *reader) lookForMap(s *site, addresses []any) {
 // missing stands for the element of a key that a map lacks.
 type missing struct{}
 
-// follow returns the value of a path, the zero Value if there is none or if it is blocked. It needs no rest for the element of a
+// follow returns the value of a path, the zero Value if there is none or if it is blocked. It needs no guard for the element of a
 // map, because the line itself uses that element.
 func (r *reader) follow(p *wire.Path, s *site, addresses []any) reflect.Value {
 	if !r.mayRead(s.Variables[p.Root]) {

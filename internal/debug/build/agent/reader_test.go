@@ -65,7 +65,7 @@ func TestATextIsTrueAndSaysWhatItLeavesOut(t *testing.T) {
 		`{name:"a" next:{name:"a" next:{name:"a" next:{name:"a" next:{…}}}}}`: cycle,
 		`"a` + strings.Repeat("é", 29) + `"… (81 bytes)`:                      new("a" + strings.Repeat("é", 40)),
 	} {
-		if got := textOf(new(reader), address); got != want {
+		if got := textOf(&reader{isAtRest: true}, address); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}
@@ -74,21 +74,19 @@ func TestATextIsTrueAndSaysWhatItLeavesOut(t *testing.T) {
 func TestWhatAnotherGoroutineCanWriteIsNotRead(t *testing.T) {
 	value := &guarded{Count: 1, table: map[string]int{"a": 1}}
 	for _, tt := range []struct {
-		name  string
-		other Frame
-		// isRunnable is set if the other goroutine waits only for the processor.
-		isRunnable, isUnread bool
+		name     string
+		other    Frame
+		isUnread bool
 	}{
-		{"another field", Frame{writes: &site{Site: wire.Site{Writes: []string{"name"}}}}, false, false},
-		{"a field", Frame{writes: &site{Site: wire.Site{Writes: []string{"Count"}}}}, false, true},
-		{"an element", Frame{writes: &site{Site: wire.Site{Writes: []string{wire.Elements}}}}, false, true},
-		{"through a pointer", Frame{writes: &site{Site: wire.Site{Writes: []string{wire.Anything}}}}, false, true},
-		{"an interrupted call", Frame{writes: &site{}}, true, true},
-		{"a caller of the user's function", Frame{writes: &site{Site: wire.Site{Writes: []string{"Count"}}}, isSuspended: true}, false, false},
+		{"another field", Frame{writes: &site{Site: wire.Site{Writes: []string{"name"}}}}, false},
+		{"a field", Frame{writes: &site{Site: wire.Site{Writes: []string{"Count"}}}}, true},
+		{"an element", Frame{writes: &site{Site: wire.Site{Writes: []string{wire.Elements}}}}, true},
+		{"through a pointer", Frame{writes: &site{Site: wire.Site{Writes: []string{wire.Anything}}}}, true},
+		{"a caller of the user's function", Frame{writes: &site{Site: wire.Site{Writes: []string{"Count"}}}, isSuspended: true}, false},
 	} {
 		frames = []*Frame{&tt.other}
 		r := newReader()
-		r.othersRun = tt.isRunnable // the test's process has goroutines of its own
+		r.isAtRest = true // the test's process has several threads
 		if got := textOf(r, value); (got == wire.Unreadable) != tt.isUnread {
 			t.Errorf("%s: got %q", tt.name, got)
 		}

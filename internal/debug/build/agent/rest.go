@@ -46,7 +46,7 @@ func awaitRest() {
 	}
 	var underWay awakeTime
 	for began := thisMoment(); ; {
-		yield()
+		runtime.Gosched()
 		requests, counted := unanswered.Load(), countGoroutines()
 		a := survey()
 		isOnTheWay := a.handlers < requests && !hasOtherServer

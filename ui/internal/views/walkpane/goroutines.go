@@ -120,8 +120,8 @@ func (l *rowList) addVariables(f *frame.Frame, all []linelog.Variable) {
 	for _, v := range all {
 		l.add(frame.Item{Kind: frame.Variable, Name: v.Name}, 0, format(f, v)...)
 	}
-	if slices.ContainsFunc(all, func(v linelog.Variable) bool { return v.IsOld }) {
-		l.add(frame.Item{}, 0, paint.Label(whyOld(f)))
+	if slices.ContainsFunc(all, func(v linelog.Variable) bool { return v.IsUnreadable }) {
+		l.add(frame.Item{}, 0, paint.Label(whyUnknown(f)))
 	}
 }
 

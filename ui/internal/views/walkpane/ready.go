@@ -1,11 +1,13 @@
 package walkpane
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
 	"raftviz/cluster/debuggee/linelog"
 	"raftviz/cluster/explain/exact"
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 )
@@ -31,10 +33,10 @@ func withExactReady(f *frame.Frame, id view.NodeID, step int, all []linelog.Vari
 			continue
 		}
 		field := linelog.Variable{Name: rd.Name + "." + row.Label, IsUsed: rd.IsUsed && !row.IsEmpty()}
-		field.Value, field.Recorded = formatField(f, rows[i:], false), formatField(f, rows[i:], true)
+		field.Value, field.Table = formatField(f, rows[i:])
 		switch used := slices.IndexFunc(all, func(v linelog.Variable) bool { return v.Name == field.Name }); {
 		case used >= 0:
-			all[used].Value, all[used].Recorded = field.Value, field.Recorded
+			all[used].Value, all[used].Recorded, all[used].Table = field.Value, "", field.Table
 		case row.IsEmpty():
 			empty = append(empty, field)
 		default:
@@ -56,31 +58,30 @@ func receivedReady(f *frame.Frame, id view.NodeID, step int) string {
 	return ""
 }
 
-// maxListedBytes limits the data of an entry or a snapshot in the list of variables.
-const maxListedBytes = 256
+// A table has fieldsWidth columns before its glosses, so that it fits into a dialog on 80 columns. maxListedBytes limits the data of an
+// entry or a snapshot.
+const fieldsWidth, maxListedBytes = 45, 256
 
-// formatField returns the value of the field that begins with the first row. Each item of a list has a line, and an entry has its gloss.
-func formatField(f *frame.Frame, rows []exact.Row, withBytes bool) string {
-	var text strings.Builder
+// formatField returns the field that begins with the first row. Its value names each item. Only a field with items has a table.
+func formatField(f *frame.Frame, rows []exact.Row) (value, table string) {
+	var lines []string
 	for i, row := range rows {
 		if i > 0 && row.Depth == 0 {
 			break
 		}
-		if i > 0 && row.Label != "" {
-			text.WriteString("\n" + row.Label)
-		}
-		for _, field := range row.Fields {
-			text.WriteString(" " + field.String())
-			if withBytes && len(field.Bytes) > 0 && !strings.Contains(field.Value, `"`) {
-				text.WriteString(" " + field.Quote(maxListedBytes))
-			}
-		}
-		if row.Entry != nil && row.Gloss != nil {
-			text.WriteString(" (" + f.Say(row.Gloss) + ")")
-		}
-		if row.Note != nil {
-			text.WriteString(" " + f.Say(row.Note))
+		lines = append(lines, f.Say(say.Func(func(p say.Printer) string { return strings.Join(row.Format(p, fieldsWidth, maxListedBytes), "\n") })))
+		switch {
+		case row.Depth > 1:
+		case row.Entry != nil:
+			value += fmt.Sprintf("  %d/%d (%s)", row.Entry.Term, row.Entry.Index, f.Say(row.Gloss))
+		case row.Message != nil:
+			value += fmt.Sprintf("  %v→%v", row.Message.Type, row.Message.To)
+		default:
+			value += strings.TrimRight("  "+strings.Join(say.Each(row.Fields, exact.Field.String), " ")+" "+f.Say(row.Note), " ")
 		}
 	}
-	return strings.TrimSpace(text.String())
+	if len(lines) > 1 {
+		table = strings.TrimSpace(strings.TrimPrefix(strings.Join(lines, "\n"), rows[0].Label))
+	}
+	return strings.TrimSpace(value), table
 }

@@ -23,7 +23,7 @@ type storeTable struct {
 
 type storeColumn struct {
 	node view.NodeID
-	// store is nil if the node has no process, or no such map.
+	// store is nil if the node has no process or no such map, or if the map could not be read.
 	store *linelog.Map
 	// values are those after the step. before has those before it, and is nil if the step has not changed the map.
 	values, before map[string]string
@@ -63,7 +63,7 @@ func mapsOf(f *frame.Frame, id view.NodeID, step int) []*linelog.Map {
 }
 
 func findMap(all []*linelog.Map, name string) *linelog.Map {
-	if i := slices.IndexFunc(all, func(m *linelog.Map) bool { return m.Name == name }); i >= 0 {
+	if i := slices.IndexFunc(all, func(m *linelog.Map) bool { return m.Name == name && !m.IsOld }); i >= 0 {
 		return all[i]
 	}
 	return nil
@@ -124,15 +124,13 @@ func (c storeColumn) hasChanged(key string) bool {
 	return c.before != nil && c.before[key] != c.values[key]
 }
 
-// size returns the number of keys, and says if the column lacks some or is old.
+// size returns the number of keys, and says if the column lacks some.
 func (c storeColumn) size(f *frame.Frame) paint.Piece {
 	switch {
 	case !f.View().Node(c.node).Up:
 		return paint.In(paint.Faint, f.T("down"))
 	case c.store == nil:
 		return paint.In(paint.Faint, f.T("unknown"))
-	case c.store.IsOld:
-		return paint.In(paint.Warn, f.T("(old)")+" "+f.Plural(c.store.Len, "1 key", "%d keys"))
 	case len(c.values) < c.store.Len:
 		return paint.In(paint.Warn, f.F("%d of %d keys", len(c.values), c.store.Len))
 	}
@@ -158,9 +156,6 @@ func describeKey(f *frame.Frame, key string) string {
 	lines := []string{t.name + "[" + key + "]"}
 	for _, c := range t.columns {
 		lines = append(lines, f.Node(c.node)+": "+c.value(key).Text)
-	}
-	if slices.ContainsFunc(t.columns, func(c storeColumn) bool { return c.store != nil && c.store.IsOld }) {
-		lines = append(lines, "", whyOld(f))
 	}
 	return strings.Join(lines, "\n")
 }

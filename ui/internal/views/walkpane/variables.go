@@ -1,6 +1,7 @@
 package walkpane
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -15,7 +16,7 @@ import (
 
 // format returns a variable with its value. A change has the value before it too.
 func format(f *frame.Frame, v linelog.Variable) []paint.Piece {
-	name, value := paint.Label(v.Name+" "), paint.Plain(strings.ReplaceAll(v.Value, "\n", " "))
+	name, value := paint.Label(v.Name+" "), paint.Plain(v.Value)
 	if v.IsUsed {
 		name.Style = paint.Strong
 	}
@@ -26,9 +27,6 @@ func format(f *frame.Frame, v linelog.Variable) []paint.Piece {
 		value = paint.In(paint.Accent, v.Before+" → "+v.Value)
 	case v.IsChanged:
 		value.Style = paint.Accent
-	}
-	if v.IsOld {
-		return []paint.Piece{name, value, paint.In(paint.Warn, " "+f.T("(old)"))}
 	}
 	return []paint.Piece{name, value}
 }
@@ -63,18 +61,25 @@ func variablesOfWalk(f *frame.Frame) []linelog.Variable {
 // minCellWidth is the least width of a column of variables.
 const minCellWidth = 38
 
-// drawCells draws the first variables in columns, and returns their number and that of their rows. A long one takes several
-// columns. It also takes several rows if the line uses it, or if it has just changed.
-func drawCells(f *frame.Frame, c grid.Canvas, all []linelog.Variable) (count, height int) {
+// drawCells draws the first variables in columns, and returns their number. A long one takes several
+// columns. It also takes several rows if the line uses it, or if it has just changed. A list of raft that the line uses has a row
+// for each item.
+func drawCells(f *frame.Frame, c grid.Canvas, all []linelog.Variable) (count int) {
 	const gap, indent = 2, 2
 	cellWidth := c.W() / max(c.W()/minCellWidth, 1)
 	x, y := 0, 0
 	for _, v := range all {
-		ps := format(f, v)
-		if x > 0 && x+paint.Width(ps) > c.W() {
+		rows := Wrap(format(f, v), c.W(), c.W()-indent)
+		if items := linelog.Items(v); v.IsUsed && len(items) > 0 {
+			length, _, _ := strings.Cut(v.Table, "  ") // a gloss or the first item follows
+			rows = [][]paint.Piece{{paint.In(paint.Strong, v.Name+" "), paint.Plain(strings.TrimSpace(length))}}
+			for _, item := range items {
+				rows = append(rows, Wrap([]paint.Piece{paint.Plain(item[indent:])}, c.W()-indent, c.W()-indent)...)
+			}
+		}
+		if x > 0 && (len(rows) > 1 || x+paint.Width(rows[0]) > c.W()) {
 			x, y = 0, y+1
 		}
-		rows := Wrap(ps, c.W(), c.W()-indent)
 		room := c.H() - y
 		if room <= 0 {
 			break
@@ -91,9 +96,9 @@ func drawCells(f *frame.Frame, c grid.Canvas, all []linelog.Variable) (count, he
 			paint.Write(c, indent, y, c.W(), row...)
 		}
 		x = (end + gap + cellWidth - 1) / cellWidth * cellWidth
-		count, height = count+1, y+1
+		count++
 	}
-	return count, height
+	return count
 }
 
 // drawVariables draws the variables of a walk. Its heading names the key that lists all of them.
@@ -101,13 +106,9 @@ func drawVariables(f *frame.Frame, c grid.Canvas) {
 	all := variablesOfWalk(f)
 	body := c.Sub(grid.Rect{X: margin, Y: 1, W: c.W() - margin - 1, H: c.H() - 1})
 	varying := slices.DeleteFunc(slices.Clone(all), func(v linelog.Variable) bool { return v.IsConstant && !v.IsUsed })
-	shown, rows := drawCells(f, body, varying)
-	if folded := len(all) - len(varying); folded > 0 && rows < body.H() {
-		body.Within(0, body.H()-1, body.W(), paint.Faint, f.F("constants and values of libraries: %d", folded))
-		shown += folded
-	}
+	shown := drawCells(f, body, varying)
 	does := f.T("whole values")
-	if shown < len(all) {
+	if shown < len(varying) {
 		does = f.F("%d more", len(all)-shown)
 	}
 	var key []paint.Piece
@@ -118,19 +119,19 @@ func drawVariables(f *frame.Frame, c grid.Canvas) {
 	f.HitClickOnly(frame.SourcePane, c, grid.Rect{W: c.W(), H: c.H()}, frame.Item{Kind: frame.Variable})
 }
 
-// ListVariables returns all variables of a walk, one in each line.
+// ListVariables returns all variables of a walk, one below the other. A value of raft is a table.
 func ListVariables(f *frame.Frame) string { return list(f, variablesOfWalk(f)) }
 
 func list(f *frame.Frame, all []linelog.Variable) string {
 	lines := say.Each(all, func(v linelog.Variable) string {
-		if v.Value = linelog.Whole(v); strings.Contains(v.Value, "\n") { // a list of the exact Ready
-			return v.Name + " = " + v.Value
+		if v.Value = linelog.Whole(v); v.Table != "" {
+			return fmt.Sprintf("%-*s %s", len(view.PartCommittedEntries), v.Name, v.Value)
 		}
 		v.Name += " ="
 		return plain(format(f, v))
 	})
-	if slices.ContainsFunc(all, func(v linelog.Variable) bool { return v.IsOld }) {
-		lines = append(lines, "", whyOld(f))
+	if slices.ContainsFunc(all, func(v linelog.Variable) bool { return v.IsUnreadable }) {
+		lines = append(lines, "", whyUnknown(f))
 	}
 	if slices.ContainsFunc(all, func(v linelog.Variable) bool { return strings.Contains(linelog.Whole(v), "…") }) {
 		lines = append(lines, "", f.T("… stands for a part of a value that is too long or too deep to record."))
@@ -138,8 +139,8 @@ func list(f *frame.Frame, all []linelog.Variable) string {
 	return strings.Join(lines, "\n")
 }
 
-func whyOld(f *frame.Frame) string {
-	return f.T("(old) marks the last value that was safe to read. Another goroutine may have changed it since.")
+func whyUnknown(f *frame.Frame) string {
+	return f.T("A value is unknown while another goroutine may be writing it.")
 }
 
 func plain(ps []paint.Piece) string {
