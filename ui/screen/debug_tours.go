@@ -205,7 +205,12 @@ func supplyTourKeys(m *Model) {
 	}
 }
 
-// tourHints returns the keys of the bottom line during a tour.
+// tourHints returns the keys of the bottom line during a tour. A narrow screen drops the last ones.
 func (m *Model) tourHints() []frame.Hint {
-	return append([]frame.Hint{m.hintFor(keyaction.Step, m.T("next stop")), m.hintFor(keyaction.Back, m.T("previous stop"))}, m.walkHints()...)
+	next, previous := m.hintFor(keyaction.Step, m.T("next stop")), m.hintFor(keyaction.Back, m.T("previous stop"))
+	if m.isInExact() || m.hasSelected() || m.walk.line.IsFatal {
+		return append([]frame.Hint{next, previous}, m.walkHints()...)
+	}
+	return slices.Concat([]frame.Hint{next}, m.Hints(keyaction.NextLine, keyaction.StepOver, keyaction.StepOut),
+		[]frame.Hint{m.hintFor(keyaction.Crash, m.T("crash here")), previous}, m.Hints(keyaction.PreviousLine))
 }

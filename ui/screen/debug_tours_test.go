@@ -50,6 +50,9 @@ func TestEachTourOfRaftexampleShowsItsStops(t *testing.T) {
 				s.showsCode(tourValues[i][j+1]...)
 				s.Resize(80, 24)
 				s.showsCode(fmt.Sprintf("Stop %d of %d: %s", j+1, len(tour.stops), stop.says), stop.call, "space next stop")
+				if !s.M.walk.line.IsFatal {
+					s.Shows("E out", "c crash here")
+				}
 				crashesAtTheStop(s)
 				s.Press("J", " ")
 			}
@@ -60,6 +63,8 @@ func TestEachTourOfRaftexampleShowsItsStops(t *testing.T) {
 		})
 	}
 	t.Run("settings", func(t *testing.T) { setsTheThresholds(example.open(t)) })
+	t.Run("places", func(t *testing.T) { goesToTypedPlaces(example.open(t)) })
+	t.Run("follower", func(t *testing.T) { readsAFollower(example.open(t)) })
 	t.Run("branches", func(t *testing.T) { replacesTheLastTour(example.open(t)) })
 	t.Run("breakpoints and esc", func(t *testing.T) { keepsTheTour(example.open(t)) })
 }
@@ -147,7 +152,9 @@ func TestRaftexampleFromTheHomeScreenRecordsCurlAndEndsWithItsScreen(t *testing.
 	}})
 	u.Press("end", "enter")
 	u.Shows("tours of raftexample")
-	u.Press("4", "esc", "esc")
+	u.Press("4")
+	u.Lacks("curl -L")
+	u.Press("esc", "esc")
 	put := u.curlLine()
 	u.run(put, "204")
 	u.Do("settle")

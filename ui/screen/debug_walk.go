@@ -29,7 +29,8 @@ type lineWalk struct {
 	isOpen bool
 	// returns is set if the walk has begun at the newest step. It then only looks at earlier steps, and starts no branch there.
 	returns bool
-	// caption is the text about the line while the walk is visible, and else "".
+	// isTold is set while the walk is visible. caption is then the text about its line, which can be "".
+	isTold  bool
 	caption string
 }
 
@@ -59,7 +60,7 @@ func walkKeys() []binding {
 		{id: keyaction.StepOut, key: "E", does: "out", more: "go out of this function, to its caller", synonyms: "return finish", do: queued(walkOn(linewalk.Out))},
 		{id: keyaction.FollowSend, key: "Y", does: "follow", more: "go from a send on a channel to its receiver, or back",
 			do: queued(followSend), caption: func(m *Model) string { return m.Within("send", "follow") }},
-		{id: keyaction.Calls, key: "L", does: "calls", more: "list the calls and the functions, and go to one", do: queued(openCalls)},
+		{id: keyaction.Calls, key: "L", does: "calls", more: "list the calls and the functions, and go to one; or type :FILE:LINE", do: queued(openCalls)},
 	}
 	for i := range rows {
 		rows[i].place, rows[i].why, rows[i].yields = inProgram, []Reason{whyNoLines}, true
@@ -107,14 +108,14 @@ func (m *Model) updateWalk() {
 	case m.Busy():
 	case m.walk.placeIn(&m.shown) == nil:
 		m.walk.close()
-	case isShown && m.walk.caption == "":
+	case isShown && !m.walk.isTold:
 		m.tellLine("")
-	case !isShown && m.walk.caption != "":
+	case !isShown && m.walk.isTold:
 		if m.status.Note == m.walk.caption {
 			m.ClearStatus()
 			m.tell(m.at)
 		}
-		m.walk.caption = ""
+		m.walk.isTold = false
 	}
 }
 
@@ -122,7 +123,7 @@ func (m *Model) updateWalk() {
 // be running.
 func (m *Model) openWalk(id view.NodeID, line *linelog.Line, lead string) {
 	m.Pause()
-	returns, wasShown := !m.Past() || m.walk.returns, m.walk.caption != ""
+	returns, wasShown := !m.Past() || m.walk.returns, m.walk.isTold
 	show := func() {
 		if !wasShown {
 			m.closeExact()
@@ -182,8 +183,10 @@ func (m *Model) tellLine(lead string) {
 	if fatal := m.tellFatalLine(); fatal != "" {
 		caption = subject.Sentences(fatal, lead)
 	}
-	m.explain(cmp.Or(m.tour.caption(m), caption, m.F("%v runs line %d next.", m.walk.node, m.walk.line.Line)))
-	m.walk.caption = m.status.Note
+	if caption = cmp.Or(m.tour.caption(m), caption); caption != "" {
+		m.explain(caption)
+	}
+	m.walk.isTold, m.walk.caption = true, m.status.Note
 }
 
 // leaveWalk deselects the line, or else returns to the loop. That is after the step, so its mark can stand on a later line.
@@ -206,7 +209,8 @@ func leaveWalk(m *Model) {
 }
 
 // beginning returns the place at which a walk begins: where it was closed, or at what the user has just caused. A node that works
-// on a Ready has its next line instead. The place is nil if that has not run yet.
+// on a Ready has its next line instead, and another one the first line of the Ready that is shown. The place is nil if its line has
+// not run yet.
 func (m *Model) beginning() *linewalk.Place {
 	if p := m.placeOfNode(); p != nil {
 		return p
@@ -215,9 +219,12 @@ func (m *Model) beginning() *linewalk.Place {
 	isFresh := cause != nil && cause.Command == m.trace.step(m.at).Command
 	n, log := m.node(), m.logOf(m.selected)
 	index := log.First(m.at + 1)
+	ready := frame.ReadySteps(m.trace.step, m.selected, m.trace.oldest, m.at)
 	switch isWorking := n.Ready != nil || n.ReadyWaiting; {
 	case !n.Up && !isFresh:
 		index--
+	case !isFresh && !isWorking && ready != nil && !m.hasJustRunAfter(cause):
+		index = log.First(ready[0].Step)
 	case cause != nil && (isFresh || !isWorking):
 		if cause.Step > 0 {
 			log = m.logOf(cause.Node)
@@ -228,6 +235,12 @@ func (m *Model) beginning() *linewalk.Place {
 		return nil
 	}
 	return &linewalk.Place{Log: log, Index: index}
+}
+
+// hasJustRunAfter reports whether the user has let the cluster run directly after a cause, such as a put, and has not turned to a node
+// since. cause can be nil.
+func (m *Model) hasJustRunAfter(cause *view.Step) bool {
+	return cause != nil && cause.Step > 0 && !m.chosen && m.trace.step(m.at).Command == cause.Command+1
 }
 
 // beginWalk opens the walk at its beginning.
@@ -295,7 +308,7 @@ func (m *Model) runToLine(id view.NodeID, lead string, find func() *linelog.Line
 			m.ShowError(m.F("%v runs no further line, because it is down; %s restarts it, %s goes back, and %s selects another node",
 				id, m.KeyOf(keyaction.Restart), m.KeyOf(keyaction.PreviousLine), m.KeyOf(keyaction.NextNode)))
 		case newest-start >= maxWalkSteps:
-			m.ShowError(m.F("%v has not come to such a line in %s", id, m.steps(maxWalkSteps)))
+			m.ShowError(m.F("%v has not come to such a line in %s; %s takes them back", id, m.steps(maxWalkSteps), m.KeyOf(keyaction.Undo)))
 		case m.Past():
 			m.Begin(toNewest, func(Outcome) { proceed() })
 		default:

@@ -15,8 +15,8 @@ import (
 
 // This file leads a walk to a call, to a function, or to an item that the user has selected.
 
-// allFunctionsKey opens the functions from the menu of the calls.
-const allFunctionsKey = "a"
+// In the menu of the calls, allFunctionsKey opens the functions, and placeKey the prompt.
+const allFunctionsKey, placeKey = "a", ":"
 
 // placeOrLastLine returns the place of the walk, or else the last line that the selected node has run. It is nil for neither.
 func (m *Model) placeOrLastLine() *linewalk.Place {
@@ -30,7 +30,7 @@ func (m *Model) placeOrLastLine() *linewalk.Place {
 	return nil
 }
 
-// openCalls opens the menu of the calls around the walk, or around its beginning. The next nine calls have digits as keys.
+// openCalls opens the menu of the calls at the walk, or at its beginning.
 func openCalls(m *Model) {
 	m.Pause()
 	p := cmp.Or(m.beginning(), m.placeOrLastLine())
@@ -38,7 +38,19 @@ func openCalls(m *Model) {
 		m.ShowError(m.F("no earlier line of %v is kept", m.selected))
 		return
 	}
-	calls, present := p.Calls()
+	openCallsAt(m, p, linesInMenu)
+}
+
+// linesInMenu is the number of lines before and after a place whose calls the menu has. More would make its keys slow.
+const linesInMenu = 10_000
+
+// openCallsAt opens the menu of the calls in some lines around a place. The next nine calls have digits as keys. If the node has
+// further calls, an item at that end leads to them.
+func openCallsAt(m *Model, p *linewalk.Place, lines int) {
+	calls, present := p.Calls(lines)
+	further := func(does string, index int) Item {
+		return Item{Does: does + " …", Act: func(m *Model) { openCallsAt(m, &linewalk.Place{Log: p.Log, Index: index}, lines) }}
+	}
 	var items []Item
 	for i, call := range calls {
 		line := p.Lines[call.Index]
@@ -49,16 +61,25 @@ func openCalls(m *Model) {
 		}
 		items = append(items, it)
 	}
-	items = append(items, Item{Key: allFunctionsKey, Does: m.T("all functions") + " …", Act: func(m *Model) { openFunctions(m, p) }})
+	first, end := p.Around(lines)
+	if first > 0 {
+		items, present = slices.Insert(items, 0, further(m.T("earlier calls"), first-1)), present+1
+	}
+	if end < len(p.Lines) {
+		items = append(items, further(m.T("later calls"), end))
+	}
+	items = append(items,
+		Item{Key: placeKey, Does: m.T("type FILE:LINE or a function") + " …", Act: promptWith("")},
+		Item{Key: allFunctionsKey, Does: m.T("all functions") + " …", Act: func(m *Model) { openFunctions(m, p) }})
 	m.overlay = callsMenu{&Menu{Title: m.F("calls on %v, in the order in which they ran", p.Node), Items: func(*Model) []Item { return items }, At: present}}
 }
 
-// callsMenu names the key of its last item, which a long list hides.
+// callsMenu names the keys of its last items, which a long list hides.
 type callsMenu struct{ *Menu }
 
 func (me callsMenu) show(m *Model, f *frame.Frame) {
 	me.Menu.show(m, f)
-	f.Dialog.Keys = slices.Insert(f.Dialog.Keys, 1, frame.Hint{Key: allFunctionsKey, Does: m.T("all functions")})
+	f.Dialog.Keys = slices.Insert(f.Dialog.Keys, 1, frame.Hint{Key: allFunctionsKey, Does: m.T("all functions")}, frame.Hint{Key: placeKey, Does: m.T("FILE:LINE")})
 }
 
 // openFunctions opens the menu of the program's functions. An item goes to the call that is nearest to a place. If the node has not

@@ -118,7 +118,7 @@ func leadsToACall(s *screen) {
 	s.Press("L")
 	s.Click("fillStorage  ")
 	s.walksAt("n1", "func fillStorage(")
-	s.Shows("constants and values of libraries: ")
+	s.Shows("enter whole values")
 	s.Lacks("keptEntries -1")
 	s.Click("Variables before")
 	s.Shows("appliedIndex = 0", "keptEntries = -1")
@@ -230,13 +230,13 @@ func followsASend(s *screen) {
 func hasTheExactReady(s *screen) {
 	s.Do("put x 1", "next", "step")
 	s.Press("J")
-	s.showsCode("rd.Entries len 1 [0] Term:2 Index:5 Type:EntryNormal", "(put x=1)", "rd.MustSync true", "appliedIndex 4")
+	s.showsCode("rd.Entries len 1 [0] Term:2 Index:5 Type:EntryNormal put x=1", "rd.MustSync true", "appliedIndex 4")
 	for range 7 {
 		s.Press("X")
 	}
 	s.walksAt("n1", "node.Advance()")
 	s.Press("enter")
-	s.showsCode("rd.Entries = len 1", "[0] Type:MsgApp To:2 From:1")
+	s.showsCode("rd.Entries len 1 new in the log", "[0] Type:MsgApp To:2 From:1 Term:2 replicates the log to n2")
 	s.Press("esc", "i", "K")
 	s.Shows("SoftState", "n1 · ")
 	if !regexp.MustCompile(`\d+ ▶ `).MatchString(s.M.View()) {
@@ -362,7 +362,8 @@ func endsAtAPanic(s *screen) {
 
 func wrapsTheCode(s *screen) {
 	s.Resize(60, 24)
-	s.Press("J", "X", "X", "X")
+	s.Enter("main")
+	s.Press("X", "X", "X")
 	s.showsCode("▶ peerPort, err := rafthttp.NewListener(ownURLs[0], nil) // its timeouts end a write to a member that hangs")
 }
 

@@ -13,14 +13,15 @@ type Call struct {
 	Repeats int
 }
 
-// linesAround is the number of lines before and after a place whose calls are listed. The list always has the place's whole step.
-const linesAround = 300
+// Around returns the indexes of the whole steps that have some lines before and after a place. end is the index after the last one.
+func (p Place) Around(lines int) (first, end int) {
+	return p.First(p.Lines[max(p.Index-lines, 0)].Step), p.First(p.Lines[min(p.Index+lines, len(p.Lines)-1)].Step + 1)
+}
 
-// Calls returns the calls around a place in the order in which they ran, and the row that has the place.
-func (p Place) Calls() (calls []Call, present int) {
+// Calls returns the calls in the result of Around, in the order in which they ran, and the row that has the place.
+func (p Place) Calls(lines int) (calls []Call, present int) {
 	now := p.Line()
-	first := p.First(p.Lines[max(p.Index-linesAround, 0)].Step)
-	end := p.First(p.Lines[min(p.Index+linesAround, len(p.Lines)-1)].Step + 1)
+	first, end := p.Around(lines)
 	base := 0
 	for i := first; i < end; i++ {
 		l := p.Lines[i]

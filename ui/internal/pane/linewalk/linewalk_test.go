@@ -91,7 +91,7 @@ func TestOverDoesNotTakeTheGoroutineOfALaterProcessForItsOwn(t *testing.T) {
 }
 
 func TestTheCallsHaveARowForEachCallAndEachTurn(t *testing.T) {
-	calls, present := Place{readStory(), 5}.Calls()
+	calls, present := Place{readStory(), 5}.Calls(300)
 	var got []string
 	for _, c := range calls {
 		got = append(got, fmt.Sprint(c.Index, " ", strings.Repeat(">", c.Indent), c.Name, " ", c.GoesOn))
@@ -107,7 +107,7 @@ func TestTheCallsHaveARowForEachCallAndEachTurn(t *testing.T) {
 func TestCallsThatRepeatShareARow(t *testing.T) {
 	log := readStory()
 	log.Lines = slices.Delete(log.Lines, 3, 5)
-	calls, present := Place{log, 4}.Calls()
+	calls, present := Place{log, 4}.Calls(300)
 	if want := (Call{Index: 2, Name: "propose", Indent: 1, Repeats: 1}); calls[present] != want || calls[present+1].Name != "loop" {
 		t.Errorf("the calls are %v, at row %d", calls, present)
 	}

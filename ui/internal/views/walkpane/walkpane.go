@@ -22,6 +22,8 @@ const (
 	callsWidth, minCallsView = 33, 108
 	// The variables get a third of a view that has at least minVariablesView rows.
 	minVariablesView = 10
+	// The list beside the code has the calls of this many lines before and after the present one.
+	linesAround = 300
 )
 
 // DrawAround draws the variables and the calls of a walk, and returns the room that is left for the code.
@@ -53,7 +55,7 @@ func keyHint(f *frame.Frame, action keyaction.ID, usual, does string) []paint.Pi
 // drawCalls draws the calls around the present one. A click on a row goes there.
 func drawCalls(f *frame.Frame, c grid.Canvas) {
 	c = paint.Heading(c, paint.CellOf(paint.Title, f.T("calls")), keyHint(f, keyaction.Calls, "L", f.Within("key", "choose"))...)
-	calls, present := f.Walk.Calls()
+	calls, present := f.Walk.Calls(linesAround)
 	top := max(min(present-c.H()/3, len(calls)-c.H()), 0)
 	for i := top; i < min(top+c.H(), len(calls)); i++ {
 		row, call := c.Sub(grid.Rect{Y: i - top, W: c.W() - 1, H: 1}), calls[i]
