@@ -116,9 +116,9 @@ func checkChecks() checks {
 		onlyOfPrograms(safetyProgramChecks()),
 		wording("; ", ", ", historyTerm, historyWin, historyEntry, historyEntries, historyCopy), // historyEndsInGivenLogs reads them
 		wording("  %s", "  %v", "%s", "Ready contract", "availability", "given logs"),
-		// These are errors of the commands expect, happened, until and violated. They only repeat the user's own condition.
+		// These are errors of the commands expect, happened, until, violated and breached. They only repeat the user's own condition.
 		wording("%s: %s: %s", "%v holds", "%v was violated", "does not hold", "never held", "no property was violated", "%v; %w"),
-		wording("%v is checked only in recordings", "name its consequence, such as election-safety"),
+		wording("%v is checked only in recordings", "name its consequence, such as election-safety", "no breach of %v was seen"),
 		elsewhere("not checked: a recording has no requests of clients", "not checked: other processes have clients too",
 			"not checked: the entries of all logs are unknown", "cannot be decided: at step %d, %w"),
 	)
