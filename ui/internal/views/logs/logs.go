@@ -121,7 +121,7 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	}
 	for y, row := range s.headings {
 		if m := markOf[row[0]]; s.labelled {
-			body.Right(s.gutter-1, 1+y, m.style, grid.Fit(s.gutter-1-s.margin(), f.Say(m.word), "snap"))
+			body.Right(s.gutter-1, 1+y, m.style, grid.Fit(s.gutter-1-s.f.Margin(), f.Say(m.word), "snap"))
 		}
 	}
 	s.findArriving(from, to)
@@ -160,7 +160,7 @@ func newSheet(f *frame.Frame, width int) *sheet {
 		s.gutter++ // a blank between the mark of the selected row and a long index
 	}
 	if (width-s.gutter)/len(nodes) < minPairsWidth {
-		s.gutter = max(s.gutter, len("applied ")+s.margin())
+		s.gutter = max(s.gutter, len("applied ")+s.f.Margin())
 	}
 	s.divide(width-s.gutter, len(nodes), term)
 	s.columns = make([]column, len(nodes))
@@ -222,12 +222,4 @@ func carriedBy(m *view.Message) (first, last uint64) {
 		return m.Snapshot.Index, m.Snapshot.Index
 	}
 	return 0, 0
-}
-
-// margin returns the blanks between the words in the gutter and the frame.
-func (s *sheet) margin() int {
-	if s.f.HasFrames {
-		return 1
-	}
-	return 0
 }
