@@ -1,6 +1,8 @@
 package cluster
 
 import (
+	"slices"
+
 	"raftviz/cluster/debuggee"
 	"raftviz/cluster/debuggee/wire"
 	"raftviz/cluster/internal/steplog"
@@ -101,6 +103,7 @@ func (l *processes) putAnswered(m *member, c *debuggee.Call) {
 		r.NoWait = true
 	}
 	m.stepped.answeredEarly[r.ID] = true
+	l.earlyPuts = append(l.earlyPuts, r)
 	l.lab.recorder.Emit(view.Event{Kind: view.Answered, Node: m.id, Subject: r, Reason: say.New("%s, before its commit", c.Say())})
 }
 
@@ -110,6 +113,7 @@ func (l *processes) endEarlyPuts(m *member) {
 	for index := max(p.finished+1, log.First()); index <= min(m.now.Applied, log.Last()); index++ {
 		if id := debuggee.RequestOf(log.Entry(index)); p.answeredEarly[id] {
 			delete(p.answeredEarly, id)
+			l.earlyPuts = slices.DeleteFunc(l.earlyPuts, func(r *view.Request) bool { return r.ID == id })
 			l.acknowledge(m, l.lab.requests.Find(id), view.FinishedReadyReason(m.id))
 		}
 	}

@@ -1,6 +1,7 @@
 package command
 
 import (
+	"cmp"
 	"slices"
 
 	"raftviz/cluster"
@@ -67,9 +68,19 @@ func printVariable(l *cluster.Lab, at int, wanted *stoppoint.Variable) (say.Saye
 		}
 	}
 	if !isFound {
-		return nil, say.Errorf(`print: %s has no value in this step; "watch %[1]s" stops where a line sets it`, wanted.String())
+		return nil, cmp.Or(CheckReadable("print", l, wanted.Name),
+			say.Errorf(`print: %s has no value in this step; "watch %[1]s" stops where a line sets it`, wanted.String()))
 	}
 	return &t, nil
+}
+
+// CheckReadable returns the error of a command if a program that records its lines has shown only the type of a variable.
+func CheckReadable(command string, l *cluster.Lab, name string) error {
+	logs := say.Each(l.View().Nodes, func(n *view.Node) *linelog.Log { return l.Lines(n.ID) })
+	if typeName := linelog.TypeOnly(logs, name); typeName != "" {
+		return say.Errorf(`%s: raftviz records only the type of %s %s; "breakpoint FILE:LINE" stops at a line that uses it`, command, name, typeName)
+	}
+	return nil
 }
 
 // findVariable looks after a step, and else at the last line of that step that has the variable. where names that line.

@@ -22,6 +22,8 @@ type outline struct {
 	terms []view.TermStart
 	// hasGap is set if entries are missing.
 	hasGap bool
+	// keepsStale is set for the WAL of a user's program, because etcd's ReadAll returns such entries.
+	keepsStale bool
 }
 
 // run is a sequence of entries that have the same term.
@@ -73,7 +75,7 @@ func (o *outline) read(r run) {
 // readAfter reads the log again, after a newer snapshot.
 func (o *outline) readAfter(snapshot Position) {
 	written := slices.DeleteFunc(o.written, func(r run) bool { return r.last <= snapshot.Index })
-	*o = outline{written: written, snapshot: snapshot, last: snapshot.Index}
+	*o = outline{written: written, snapshot: snapshot, last: snapshot.Index, keepsStale: o.keepsStale}
 	for _, r := range written {
 		o.read(r)
 	}
@@ -88,7 +90,7 @@ func (o *outline) remains(hs raftpb.HardState, snapshot Position, files []Positi
 		Term: hs.Term, Vote: view.NodeID(hs.Vote), Commit: hs.Commit,
 		Snapshot: snapshot.Index, Last: snapshot.Index, Damaged: o.hasGap,
 	}
-	if len(o.terms) > 0 && !stale(o.terms[0].Term, snapshot.Term) {
+	if len(o.terms) > 0 && (o.keepsStale || !stale(o.terms[0].Term, snapshot.Term)) {
 		r.Last, r.Terms = o.last, slices.Clip(o.terms)
 	}
 	for _, file := range files {

@@ -11,8 +11,8 @@ import (
 
 // This file finds the members that a leader cannot bring up to date.
 
-// IsEndedProcess reports whether a node is a program that is down. n can be nil.
-func IsEndedProcess(n *view.Node) bool { return n != nil && n.Kind == view.SteppedProgram && !n.Up }
+// IsEndedProcess reports whether a node is a program that is down, and whose log is only the last one that was seen. n can be nil.
+func IsEndedProcess(n *view.Node) bool { return n != nil && n.HidesTerm() }
 
 // LostAcknowledged reports whether a member has lost committed entries that it had acknowledged to
 // the leader. Then the leader sends it a commit index after the end of its log, and raft panics:

@@ -58,14 +58,14 @@ func New() *Checker {
 // did not change must be the same *view.Node as in the step before.
 func (c *Checker) Check(s *view.Step) []*view.Violation {
 	was := c.now
-	c.now, c.found, c.touched = s.View, nil, c.touched[:0]
+	c.now, c.found, c.touched = s.View.WithLastSeen(), nil, c.touched[:0]
 	if s.View.Step == 0 {
 		c.clients.started(s)
 	}
 	if !s.RunsRaft() {
 		c.deviations.note(&was, s)
 	}
-	for i, n := range s.Nodes {
+	for i, n := range c.now.Nodes {
 		if i >= len(was.Nodes) || n != was.Nodes[i] {
 			c.touched = append(c.touched, n)
 			c.changed(was.Node(n.ID), n)

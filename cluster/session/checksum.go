@@ -26,7 +26,7 @@ func stateSum(v *view.View) uint32 {
 // sum returns the checksum of the fields that the layout covers, and of all logs and stores. It is the CRC of a line
 // of JSON.
 func (l *layout) sum(v *view.View) uint32 {
-	covered := *v
+	covered := v.WithLastSeen()
 	covered.Violations = nil
 	for _, found := range v.Violations {
 		if found.Property <= lastCoveredProperty {
@@ -34,7 +34,7 @@ func (l *layout) sum(v *view.View) uint32 {
 		}
 	}
 	h := crc32.NewIEEE()
-	l.write(h, reflect.ValueOf([]any{covered, contents(v)}))
+	l.write(h, reflect.ValueOf([]any{covered, contents(&covered)}))
 	fmt.Fprintln(h)
 	return h.Sum32()
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftviz/cluster"
+	"raftviz/cluster/command"
 	"raftviz/cluster/debuggee"
 	"raftviz/cluster/debuggee/linelog"
 	"raftviz/cluster/internal/linetext"
@@ -108,6 +109,11 @@ func (onVariable) reason(before, after reading) *say.Text { return onPoint{}.rea
 func (s *Session) watchVariable(v *stoppoint.Variable) (say.Sayer, error) {
 	if err := linetext.CheckName(s.program, v.Name); err != nil {
 		return nil, say.Errorf("%s: %w", "watch", err)
+	}
+	if lab := s.Lab(); lab != nil {
+		if err := command.CheckReadable("watch", lab, v.Name); err != nil {
+			return nil, err
+		}
 	}
 	return s.addBreakpoint(onVariable{v})
 }

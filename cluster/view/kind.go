@@ -1,5 +1,7 @@
 package view
 
+import "slices"
+
 // NodeKind says what a node is, and so where its steps come from. It does not depend on the facts that are known.
 // A node in another process is an OwnNode: see Node.Remote.
 type NodeKind uint8
@@ -31,9 +33,6 @@ func (n *Node) HidesApplying() bool { return n.hides(FactApplied) }
 // HidesStore reports whether the node is a stepped program whose keys and values are unknown.
 func (n *Node) HidesStore() bool { return n.hides(FactStore) }
 
-// HidesFiles reports whether the node is a stepped program whose files are unknown.
-func (n *Node) HidesFiles() bool { return n.hides(FactDisk) }
-
 // HidesTerm reports whether the node is a stepped program whose Term is only the last one that was seen.
 func (n *Node) HidesTerm() bool { return n.hides(FactTerm) }
 
@@ -41,3 +40,15 @@ func (n *Node) hides(f Facts) bool { return n.Kind == SteppedProgram && n.Unknow
 
 // waitsInPropose reports whether the Ready loop of a stepped program waits for a leader.
 func (n *Node) waitsInPropose() bool { return n.Waiting != nil && n.Waiting.BlockedAt != nil }
+
+// WithLastSeen returns the view with Timing.LastSeen in place of each killed program whose files were read. The checksums of saved
+// sessions cover this form, and the violations that they have must be found in the same steps.
+func (v View) WithLastSeen() View {
+	for i, n := range v.Nodes {
+		if n.Kind == SteppedProgram && !n.Up && !n.HidesTerm() {
+			v.Nodes = slices.Clone(v.Nodes)
+			v.Nodes[i] = v.Timing.LastSeen[n.ID]
+		}
+	}
+	return v
+}

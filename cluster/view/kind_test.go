@@ -5,7 +5,7 @@ import "testing"
 func TestKnownFactsDoNotChangeTheKindOfANode(t *testing.T) {
 	t.Parallel()
 	const ofProgram = FactApplied | FactDisk | FactStore | FactStages
-	type answers struct{ isRecorded, showsSaves, hidesApplying, hidesStore, hidesFiles, hidesTerm bool }
+	type answers struct{ isRecorded, showsSaves, hidesApplying, hidesStore, hidesTerm bool }
 	tests := []struct {
 		name string
 		node Node
@@ -17,14 +17,14 @@ func TestKnownFactsDoNotChangeTheKindOfANode(t *testing.T) {
 		{"a recorded node without a kind", Node{Unknown: FactDisk}, answers{isRecorded: true}},
 		{"a recorded program", Node{Kind: RecordedProgram, Unknown: ofProgram}, answers{isRecorded: true}},
 		{"a program", Node{Kind: SteppedProgram, Unknown: ofProgram},
-			answers{showsSaves: true, hidesApplying: true, hidesStore: true, hidesFiles: true}},
+			answers{showsSaves: true, hidesApplying: true, hidesStore: true}},
 		{"a program with a known store", Node{Kind: SteppedProgram, Unknown: ofProgram &^ FactStore},
-			answers{showsSaves: true, hidesApplying: true, hidesFiles: true}},
+			answers{showsSaves: true, hidesApplying: true}},
 		{"a program that has ended", Node{Kind: SteppedProgram, Unknown: FactTerm}, answers{showsSaves: true, hidesTerm: true}},
 	}
 	for _, tt := range tests {
 		n := &tt.node
-		got := answers{n.IsRecorded(), n.showsSaves(), n.HidesApplying(), n.HidesStore(), n.HidesFiles(), n.HidesTerm()}
+		got := answers{n.IsRecorded(), n.showsSaves(), n.HidesApplying(), n.HidesStore(), n.HidesTerm()}
 		if got != tt.want {
 			t.Errorf("%s: got %+v, want %+v", tt.name, got, tt.want)
 		}

@@ -145,9 +145,10 @@ func TestConditionsAndJSONDoNotClaimWhatIsUnknown(t *testing.T) {
 		}
 	}
 	start(t, r.Lab().Program()).do(elected + "expect available; campaign 3; expect !available")
-	for _, value := range []string{"len(node(1).kv)", "node(1).applied", "node(2).last", "node(2).term"} {
+	for _, value := range []string{"len(node(1).kv)", "node(1).applied", "node(2).applied", "len(node(2).voters)"} {
 		r.fails("expect "+value+" >= 0", "unknown")
 	}
+	r.do("expect node(2).last == 2 && node(2).term == 1") // these are in its files
 }
 
 func TestRebuildShowsThatTheSameCommandsAreNowSafe(t *testing.T) {

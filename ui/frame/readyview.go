@@ -55,6 +55,9 @@ func (l *Layout) placeTable(s *Screen, body grid.Rect) {
 	switch {
 	case s.Kind == view.SteppedProgram && body.W >= minPair && body.H >= codeRows:
 		arrangeCode(body, s.needs(), &l.Panes)
+		if s.Places {
+			l.addPlaces(s, NoPane)
+		}
 	case body.H >= partRows+places+codeRows:
 		l.placeLoop(s, body, places)
 	case body.H >= partRows+codeRows:

@@ -124,6 +124,7 @@ func (m *Model) tellFatalLine() string {
 	if l.IsCase() {
 		text = m.F("%v has died at %s: the select has chosen this case, but its statements have not run.", id, place.String())
 	}
+	text = subject.Sentences(text, m.sayLoss(id), m.sayLostPuts(max(m.at-1, m.trace.oldest)), m.offerFiles(id))
 	if _, isOfKey := m.crashOrigins[m.state.Branch.Name]; isOfKey && !m.Past() {
 		return subject.Sentences(text, m.F("%s restarts it; %s returns to the line.", m.KeyOf(keyaction.Restart), m.KeyOf(keyaction.Undo)))
 	}
@@ -134,8 +135,7 @@ func (m *Model) sayDeath(id view.NodeID, at *view.Source) string {
 	return m.F("%v has died before %s: this line has not run.", id, at.String())
 }
 
-// tell begins the caption with a crash before a line, if one has happened since the step `before`. A plan for one is all that
-// its step has to tell.
+// tell begins the caption with the losses since the step `before`. A plan for a crash is all that its step has to tell.
 func (p *programMode) tell(m *Model, before int) {
 	p.narrator.tell(m, before)
 	for _, e := range m.trace.step(m.at).Events {
@@ -143,10 +143,5 @@ func (p *programMode) tell(m *Model, before int) {
 			m.explain(m.F("%s.", e))
 		}
 	}
-	was := m.trace.step(max(min(before, m.at-1), m.trace.oldest)).View.Timing.CrashedBefore
-	for _, n := range m.view().Nodes {
-		if at := m.view().Timing.CrashedBefore[n.ID]; at != nil && at != was[n.ID] {
-			m.explain(subject.Sentences(m.sayDeath(n.ID, at), m.status.Note))
-		}
-	}
+	m.tellLosses(max(min(before, m.at-1), m.trace.oldest))
 }

@@ -24,6 +24,8 @@ type lineTour struct {
 	// scene has the commands that start the cluster and prepare it. action has those whose lines the stops show.
 	scene, action []string
 	stops         []tourStop
+	// filesStop is the number of the stop that shows its node's files instead of its line, 0 for none.
+	filesStop int
 	// next says what the user can do after the last stop.
 	next func(m *Model) string
 }
@@ -142,11 +144,17 @@ func (s tourStop) isAt(l *linelog.Line, lab *cluster.Lab) bool {
 	return strings.Contains(strings.Split(*lab.Program().Files[l.File], "\n")[l.Line-1], s.call)
 }
 
-func (r *tourRun) showStop(m *Model) { m.openWalk(r.stops[r.at].node, r.lines[r.at], "") }
+func (r *tourRun) showStop(m *Model) {
+	if r.at+1 == r.filesStop {
+		r.showFiles(m)
+		return
+	}
+	m.openWalk(r.stops[r.at].node, r.lines[r.at], "")
+}
 
 // isTouring reports whether the screen shows a walk in the steps of a tour. The user can have left its stop with the walk's keys.
 func (m *Model) isTouring() bool {
-	return m.tour.lineTour != nil && m.tour.lab == m.trace.lab && m.tour.end == m.trace.newest() && m.shownWalk() != nil
+	return m.tour.lineTour != nil && m.tour.lab == m.trace.lab && m.tour.end == m.trace.newest() && (m.shownWalk() != nil || m.tour.isAtFiles(m))
 }
 
 // caption returns the sentence of the shown stop, "" at another line.

@@ -91,10 +91,12 @@ var lineTours = []lineTour{{
 	title: "A crash between two lines",
 	scene: withLeader(withSnapshots, "put a 1", "settle", "put c 2", "settle", "crash 3", "put a 3", "settle", "put b 4", "settle",
 		"restart 3", "settle"),
-	action: []string{"crash 3 at raft.go:131", "until !node(3).up", "restart 3", "settle"},
+	action:    []string{"crash 3 at raft.go:131", "until !node(3).up", "restart 3", "settle"},
+	filesStop: 3,
 	stops: []tourStop{
 		{3, "raftNode.saveSnap", "SaveSnap(", "n3 has missed a=3 and b=4, so the leader has sent its snapshot of index 8. This line writes the file."},
 		{3, "raftNode.saveSnap", "SaveSnapshot(", "n3 dies before this line. The file of index 8 exists, but the WAL has no record of it."},
+		{3, "raftNode.saveSnap", "SaveSnapshot(", "These are n3's files. LoadNewestAvailable returns the snapshot of index 4, but Load that of index 8."},
 		{3, "raftNode.loadSnapshot", "LoadNewestAvailable(", "n3 restarts. walSnaps has the WAL's records, and only a file with such a record counts."},
 		{3, "raftNode.openWAL", "wal.Open(", "This is why the record exists: the WAL is read from it on. For index 8, it has no place to begin."},
 		{3, "raftNode.replayWAL", "ApplySnapshot(", "So raft takes the older snapshot of index 4, which fits the log and the HardState."},

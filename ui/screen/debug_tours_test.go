@@ -27,7 +27,8 @@ var tourValues = []map[int][]string{
 	{1: {"NodeID:4"}, 3: {"n4 ·", "oldwal false"}, 4: {"NodeID:4"}, 7: {"n4 ·", "NodeID:1"}},
 	{1: {`Key "/d"`}, 2: {"appliedIndex 8", "snapshotIndex 4", "snapCount 3"}, 7: {"compactIndex 1 → 7", "snapshot=3 catchup=1"}},
 	{3: {"put e=5"}, 4: {"oldwal true"}, 5: {`\"/d\":\"4\"}`}, 6: {"put e=5"}, 7: {`Key "/e"`}},
-	{1: {"Index:8"}, 2: {"131 ✗"}, 3: {"walSnaps [{}, {Index:4 "}, 4: {"walsnap {Index:4 "}, 5: {"Index:4 Term:2}}"}, 7: {`\"/a\":\"3\",\"/b\":\"4\"`}, 8: {`{Key:"/a" Val:"1"}`}},
+	{1: {"Index:8"}, 2: {"131 ✗"}, 3: {"LoadNewestAvailable: snapshot 2/4", "Load: snapshot 2/8"}, 4: {"walSnaps [{}, {Index:4 "}, 5: {"walsnap {Index:4 "},
+		6: {"Index:4 Term:2}}"}, 8: {`\"/a\":\"3\",\"/b\":\"4\"`}, 9: {`{Key:"/a" Val:"1"}`}},
 }
 
 func TestEachTourOfRaftexampleShowsItsStops(t *testing.T) {
@@ -49,7 +50,13 @@ func TestEachTourOfRaftexampleShowsItsStops(t *testing.T) {
 				s.Resize(160, 60)
 				s.showsCode(tourValues[i][j+1]...)
 				s.Resize(80, 24)
-				s.showsCode(fmt.Sprintf("Stop %d of %d: %s", j+1, len(tour.stops), stop.says), stop.call, "space next stop")
+				s.showsCode(fmt.Sprintf("Stop %d of %d: %s", j+1, len(tour.stops), stop.says), "space next stop")
+				if j+1 == tour.filesStop {
+					s.showsCode(tourValues[i][j+1]...)
+					s.Press(" ")
+					continue
+				}
+				s.showsCode(stop.call)
 				if !s.M.walk.line.IsFatal {
 					s.Shows("E out", "c crash here")
 				}

@@ -62,6 +62,28 @@ func Names(t *Table) (all []string) {
 // Knows reports whether a name can mean a variable of a program.
 func Knows(t *Table, name string) bool { return slices.Contains(Names(t), lastName(name)) }
 
+// TypeOnly returns the type of a variable if the lines of some nodes have only that, as for a channel or a value of a library. It
+// returns "" if the last run of a line has a value, or if no line with the variable has run. An error can get a readable value next.
+func TypeOnly(logs []*Log, name string) (typeName string) {
+	for _, log := range logs {
+		seen := map[*Site]bool{}
+		for _, l := range slices.Backward(log.Lines) {
+			if seen[l.Site] {
+				continue
+			}
+			seen[l.Site] = true
+			for _, v := range Named(name, append(l.operands(), l.locals()...)) {
+				if v.IsConstant && !strings.HasSuffix(v.Value, "Error)") {
+					typeName = v.Value
+				} else if v.Value != "nil" && v.Value != "" {
+					return ""
+				}
+			}
+		}
+	}
+	return typeName
+}
+
 // ChangeBy returns the change that a line has made itself, and not in a call, to a named variable. It returns nil for none.
 func ChangeBy(l *Line, name string) *Variable {
 	all := listOf(l.changes)

@@ -3,6 +3,7 @@ package trace
 import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/nodefacts"
 	"raftviz/cluster/view"
 )
 
@@ -133,7 +134,7 @@ func (t *tracer) tellLoss(step int, e *view.Event, n *view.Node, entry *Entry) {
 	switch onNode, other := entry.on(n.ID), n.Log.Entry(entry.Index); {
 	case e.Kind == view.Wiped:
 		t.tell(step, "%v lost its disk, and %v with it", n.ID, entry)
-	case isEndedProcess(t.node(step-1, n.ID)):
+	case nodefacts.IsEndedProcess(t.node(step-1, n.ID)):
 		t.tell(step, "%v restarted without %v", n.ID, entry)
 	case n.Up && other != nil:
 		t.tell(step, "%v's %v was overwritten by %s", n.ID, entry, view.SayEntry(other))

@@ -16,6 +16,7 @@ import (
 
 	"raftviz/cluster/history"
 	"raftviz/cluster/internal/entryfate"
+	"raftviz/cluster/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/kv"
@@ -204,7 +205,7 @@ func (e *Entry) verdict(v *view.View) entryfate.Verdict { return v.FateOf(e.Term
 // different entries at its index.
 func (e *Entry) committed(v *view.View) bool {
 	hasCommitted := func(c *Copy) bool {
-		isUndone := c.Saved == 0 && isEndedProcess(v.Node(c.Node))
+		isUndone := c.Saved == 0 && nodefacts.IsEndedProcess(v.Node(c.Node))
 		return c.Committed > 0 && !isUndone
 	}
 	return e.verdict(v).Fate == entryfate.Committed || slices.ContainsFunc(e.Copies, hasCommitted)

@@ -34,8 +34,8 @@ func isGone(v *view.View, isIn func(*raftpb.Entry) bool, entries []raftpb.Entry)
 
 // whereabouts says where an uncommitted entry is, nil for nowhere.
 func (e *Entry) whereabouts(v *view.View) *say.Text {
-	isUnknown := func(n *view.Node) bool { return n.Unobserved() || isEndedProcess(n) }
-	holds := func(n *view.Node) bool { return e.inLogOf(n) && !isEndedProcess(n) }
+	isUnknown := func(n *view.Node) bool { return n.Unobserved() || nodefacts.IsEndedProcess(n) }
+	holds := func(n *view.Node) bool { return e.inLogOf(n) && !nodefacts.IsEndedProcess(n) }
 	if holders := v.Where(holds); len(holders) > 0 {
 		return say.New("%v is not committed, but it is in the log of %s", e, say.Join(holders, ", "))
 	}
@@ -80,8 +80,5 @@ func (e *Entry) isBeingRemoved(n *view.Node) bool {
 	inWAL := func(r *view.Remains) bool { return e.Index > r.Snapshot && r.Has(e.Term, e.Index) }
 	hasTwin := n.Log.Term(e.Index) == e.Term
 	isSaved := !hasTwin && (inWAL(n.Remains(false)) || inWAL(n.Remains(true)))
-	if n.HidesFiles() { // only the indexes of its saves are known
-		isSaved = n.Saved() < e.Index && e.Index <= n.Disk.Last
-	}
 	return isSaved || e.untakenBy == n.ID || inReady(n.Ready) || n.QueuedFor(view.SaveWAL, inReady) != nil
 }

@@ -72,6 +72,7 @@ func (q *question) node(id view.NodeID) {
 		q.queues()
 		q.brokenRules(true)
 	}
+	q.otherSnapshot()
 	q.sayCause(causes.ChangeOf(id))
 }
 

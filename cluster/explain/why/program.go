@@ -5,11 +5,18 @@ import (
 	"raftviz/cluster/view"
 )
 
-// This file has the answers that differ for a user's program in a lab. raftviz does not see what it applies, or what its files
-// have. So the values of a process that has ended are only the last ones that were seen.
+// This file has the answers that differ for a user's program in a lab. raftviz does not see what it applies. The values of a
+// process that has ended by itself are only the last ones that were seen.
 
 // filesUnknown ends the answer about such a node.
 func (q *question) filesUnknown() { q.Linef("only a restart shows what %v has kept", q.n.ID) }
+
+// otherSnapshot says if the node has loaded a newer snapshot than its raft.
+func (q *question) otherSnapshot() {
+	if text := q.v.Timing.OtherSnapshots[q.n.ID]; text != nil {
+		q.sayFirst(text)
+	}
+}
 
 // handedOver is application for a program. It says how far raft is with a committed entry.
 func (q *question) handedOver() {

@@ -1,6 +1,8 @@
 package summary
 
 import (
+	"slices"
+
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/explain/trace"
@@ -88,6 +90,11 @@ func (s *Summary) OutcomeOf(v *view.View, o *Operation) say.Sayer {
 		return say.New("%s: %s", answered, o.OutcomeIn(v))
 	}
 	return answered
+}
+
+// HasAnsweredRead reports whether a linearizable read has got its answer up to a step.
+func (s *Summary) HasAnsweredRead(step int) bool {
+	return slices.ContainsFunc(s.OperationsUpTo(step), func(o Operation) bool { return o.Kind == view.ReadRequest && o.FateAt(step) == Acknowledged })
 }
 
 // AppendedAt returns the index of the first entry that a leader has appended for a put, 0 for none.

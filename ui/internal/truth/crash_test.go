@@ -181,6 +181,6 @@ func init() {
 			"entry %s":                   named,
 			"entries %d/%d to %d/%d":     named,
 			"the commit index %d, which raft learns again": general("raft paper, figure 2: commitIndex is volatile state", named.holds),
-		}.and(wording(" and ")),
+		}.and(wording(" and "), onlyOfPrograms(crashProgramChecks())),
 	})
 }

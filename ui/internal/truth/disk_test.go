@@ -19,7 +19,7 @@ import (
 func init() {
 	speakers = append(speakers, &speaker{
 		name: "ready: disk", source: []string{"ui/internal/views/disk/"}, steps: 2, speak: speakDisk,
-		checks: diskFileChecks().and(diskRecoveryChecks(), diskSnapshotChecks()),
+		checks: diskFileChecks().and(diskRecoveryChecks(), diskSnapshotChecks(), onlyOfPrograms(diskProgramChecks()), wording(": ")),
 	})
 }
 
@@ -62,6 +62,9 @@ func recovers(holds func(s *statement, n *view.Node) bool) check {
 // stoppedFiles returns the subject's files after it has written its buffer, so with all that it has saved.
 func (s *statement) stoppedFiles() *disk.Listing {
 	return remember(s.moment, fmt.Sprint("stopped files ", s.id), func() *disk.Listing {
+		if s.isOfProgram() { // it cannot be stopped, but the listing of a killed one has the records that were never written
+			return s.crashOf(s.id, false).files
+		}
 		b := remember(s.moment, "stops", s.replay)
 		b.do("stop %d", s.id)
 		files, _ := b.lab.Disk(s.id)

@@ -138,7 +138,7 @@ func headerSafetyChecks() checks {
 		"! breach of %v": fact(func(s *statement) bool {
 			return breached(s) && slices.ContainsFunc(s.lab.Breaches(s.at), func(b *view.Breach) bool { return b.Obligation == s.args[0] })
 		}),
-	}
+	}.and(onlyOfPrograms(headerProgramChecks()))
 }
 
 func headerTroubleChecks() checks {

@@ -13,7 +13,7 @@ import (
 
 // programChecks replaces the checks of the speakers in a lab of processes.
 var programChecks = whyProgramChecks().and(advanceChecks(), haltChecks(), causeProgramChecks(), traceProgramChecks(), safetyProgramChecks(), sharedProgramChecks(),
-	screenProgramChecks())
+	screenProgramChecks(), fileProgramChecks())
 
 // onlyOfPrograms returns a part of programChecks for a speaker's own table. Its texts are false in another lab.
 func onlyOfPrograms(c checks) checks { return elsewhere(sortedKeys(c)...) }
@@ -39,9 +39,9 @@ var aboutRaftOnly = []string{
 func whyProgramChecks() checks {
 	countsInAdvance := general("RawNode.Advance from 3.6 on: stepsOnAdvance", func(s *statement) bool { return s.v.Nodes[0].Raft != view.Raft35 })
 	return checks{
-		"only a restart shows what %v has kept": fact(func(s *statement) bool { return !s.node(0).Up }),
+		"only a restart shows what %v has kept": fact(func(s *statement) bool { return hasEndedByItself(s.node(0)) }),
 		"  %v  is down, so its log is unknown (match %d)": fact(func(s *statement) bool {
-			return !s.node(0).Up && progressOf(s.leader(), s.nodeID(0)).Match == s.number(1)
+			return hasEndedByItself(s.node(0)) && progressOf(s.leader(), s.nodeID(0)).Match == s.number(1)
 		}),
 		"raft's applied index on %v is %d": fact(func(s *statement) bool { return s.node(0).Applied == s.number(1) }),
 		"it is in CommittedEntries of Ready #%d": fact(func(s *statement) bool {
@@ -136,8 +136,20 @@ func traceProgramChecks() checks {
 
 func safetyProgramChecks() checks {
 	return checks{
-		"holds for the entries that raft has returned":                fact(func(s *statement) bool { return s.violationOfRow() == nil }),
-		"no breach was seen":                                          fact(func(s *statement) bool { return len(s.eventsOf(view.Breached)) == 0 }),
+		"holds for the entries that raft has returned": fact(func(s *statement) bool { return s.violationOfRow() == nil }),
+		"%s has got its 204, and is lost": prediction(func(s *statement) bool {
+			r := s.args[0].(*view.Request)
+			hasIt := func(n *view.Node) bool {
+				return s.lab.Processes().EntryOf(r, n.Log) != nil && n.Commit >= s.lab.Processes().EntryOf(r, n.Log).Index
+			}
+			isAnswer := func(e view.Event) bool { return e.Subject != nil && e.Subject.(*view.Request).ID == r.ID }
+			b := s.branch()
+			for _, line := range []string{"heal", "restart 1", "restart 2", "restart 3", "run 30"} {
+				b.do("%s", line)
+			}
+			return slices.ContainsFunc(s.eventsOf(view.Answered), isAnswer) && !slices.ContainsFunc(b.view().Nodes, hasIt)
+		}),
+		"no breach was seen": fact(func(s *statement) bool { return len(s.eventsOf(view.Breached)) == 0 }),
 		"no property is violated; the program's store is not checked": fact(func(s *statement) bool { return len(s.eventsOf(view.Violated)) == 0 }),
 		`"fill" has led to no snapshot; does the program have the arguments for which the script was written?`: fact(func(s *statement) bool {
 			return s.v.HasFill() && len(s.eventsOf(view.TriggeredSnapshot))+len(s.eventsOf(view.SavedSnapshot)) == 0
@@ -167,7 +179,7 @@ func sharedProgramChecks() checks {
 		}),
 		"it is not answered yet; the client waits for %v": fact((*statement).clientWaits),
 		"%v is in no known log; the log of %s is not known": fact(func(s *statement) bool {
-			return s.isInNoLog(0) && slices.Equal(s.nodeIDs(1), s.v.Where((*view.Node).Down))
+			return s.isInNoLog(0) && slices.Equal(s.nodeIDs(1), s.v.Where(hasEndedByItself))
 		}),
 		// The table of a trace must not have this heading. That of "show cluster" has question marks below it.
 		"applied": fact(func(*statement) bool { return false }),

@@ -71,12 +71,11 @@ var programScenes = []programScene{
 	{"a kill", electFirst + `
 		put x 1
 		crash 1
-		trace x => the log of n1 is not known
-		why 1 => only a restart shows what n1 has kept
+		trace x => n1 went down before it saved 2/5
+		why 1 => its disk has the log up to index 4
 		why leader => unknown: a program is not replayed
 		judge
 		restart 1
-		trace x => n1 restarted without 2/5
 		judge
 		crash 1
 		crash 2
@@ -90,7 +89,8 @@ var programScenes = []programScene{
 		put x 1 nowait
 		trace x => answered 204, not committed
 		crash 1
-		trace x => the log of n1
+		trace x => answered, and lost
+		check => has got its 204, and is lost
 		judge`},
 	{"a removal", electFirst + `
 		remove 1
@@ -116,11 +116,26 @@ var programScenes = []programScene{
 		judge
 		run 2
 		judge`},
+	{"two snapshots", electFirst + `
+		put x 1
+		settle
+		judge
+		fill 6
+		crash 2 at main.go:$record
+		until !node(2).up
+		judge
+		restart 2
+		why 2 => n2 has loaded snapshot 2/
+		judge`},
 	{"a panic", electFirst + `
 		put panic-2 1
 		settle
 		why 2 => planted
+		why 2 => only a restart shows what n2 has kept
 		why 1 5 more => n2 is down, so its log is unknown
+		judge
+		restart 2
+		trace panic-2 => n2 restarted without 2/5
 		judge`},
 }
 
@@ -128,7 +143,7 @@ func (scene programScene) play(t *testing.T, open func() *session.Session) {
 	r := runOnProgram(t, scene.name, "cluster", open)
 	var steps []int
 	for line := range strings.Lines(scene.script) {
-		line = strings.TrimSpace(line)
+		line = strings.ReplaceAll(strings.TrimSpace(line), "$record", fmt.Sprint(lineOfRecord(r)))
 		asked, text, isWanted := strings.Cut(line, " => ")
 		if !isWanted {
 			asked, text, _ = strings.Cut(line, " != ")

@@ -20,6 +20,7 @@ import (
 var screenSpeakers = []string{
 	"header", "narrator", "ready: stages", "ready: messages", "ready: space-time", "pane of the nodes", "pane of the logs",
 	"pane of the progress", "pane of the stores", "pane of the events", "pane of the timeline", "pane of the inspector",
+	"ready: disk", "ready: crash", "places of the entries",
 }
 
 func speakOfProgramsReady(m *moment, about topic, f *frame.Frame) {
@@ -140,14 +141,14 @@ func narratorProgramChecks() checks {
 
 func boxProgramChecks() checks {
 	return checks{
-		"its files are unknown": fact(inBox(func(_ *statement, n *view.Node) bool { return !n.Up })),
+		"its files are unknown": fact(inBox(func(_ *statement, n *view.Node) bool { return hasEndedByItself(n) })),
 		"%s is committed":       memberRowChecks()["%s is committed, not applied"],
 	}
 }
 
 // logProgramChecks has the texts about logs and configurations, which the panes and the inspector share.
 func logProgramChecks() checks {
-	someNodeIsDown := fact(func(s *statement) bool { return !every(s.v.Nodes, isUp) })
+	someNodeIsDown := fact(func(s *statement) bool { return slices.ContainsFunc(s.v.Nodes, hasEndedByItself) })
 	return checks{
 		"its entries are unknown": someNodeIsDown, "unknown": someNodeIsDown,
 		"is committed": fact(func(s *statement) bool { return s.wasCommitted(s.subject().Log.Term(s.index), s.index) }),
@@ -161,7 +162,10 @@ func logProgramChecks() checks {
 func screenProgramChecks() checks {
 	return checks{
 		"open the call": fact(marksTheRightLines), // each code pane has this text
-		"no violation":  fact(func(s *statement) bool { return violatedProperties(s) == 0 }),
+		"linearizability: no read was answered": fact(func(s *statement) bool {
+			return !slices.ContainsFunc(s.eventsOf(view.Acknowledged), func(e view.Event) bool { return e.Subject.(*view.Request).Kind == view.ReadRequest })
+		}),
+		"no violation": fact(func(s *statement) bool { return violatedProperties(s) == 0 }),
 		"✗ error": fact(ofRequest(func(s *statement, r *view.Request) bool {
 			e, _ := s.endOfRequest(r, view.Abandoned)
 			return strings.Contains(e.Reason.String(), fmt.Sprint("gets ", e.Count))

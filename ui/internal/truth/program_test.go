@@ -68,6 +68,7 @@ func buildSmallNode(t *testing.T) func() *session.Session {
 	const save, advance = "saveWAL(rd)", "node.Advance()"
 	plant := strings.NewReplacer(
 		save, `if makes("panic", rd) { panic("planted") } else if !makes("no-save", rd) { `+save+` }`,
+		"\tstartRaft()\n", "\tstartRaft()\n\tsnapshots.Load()\n", // as the store of raftexample does
 		advance, `if !makes("no-advance", rd) { `+advance+` }`,
 	)
 	files := map[string][]byte{"main.go": []byte(plant.Replace(labtest.JoinGoFiles(program.SmallNodeFiles())) + mistakes)}
@@ -85,7 +86,7 @@ func buildSmallNode(t *testing.T) func() *session.Session {
 			t.Fatal(err)
 		}
 	}
-	built, err := debug.Build(t.Context(), dir, []string{"--snapshot", "6"}, time.Minute)
+	built, err := debug.BuildWith(t.Context(), dir, debug.Options{Arguments: []string{"--snapshot", "6"}, Patience: time.Minute, Lines: true})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -120,15 +121,17 @@ func generateOnProgram(t *testing.T, seed int, open func() *session.Session) *ru
 
 func (r *run) isOfProgram() bool { return r.lab.Program() != nil }
 
-// withoutUnknown returns a view in which the processes that have ended have no term, log or configuration. So a sentence that
-// tells their last values as present facts fails its check.
+// withoutUnknown returns a view in which the processes that have ended have no configuration, and only the killed ones have a
+// term and a log. So a sentence that tells last values as present facts fails its check.
 func withoutUnknown(v *view.View) *view.View {
 	known := *v
 	known.Nodes = slices.Clone(v.Nodes)
 	for i, n := range v.Nodes {
 		if !n.Up {
 			blank := *n
-			blank.Term, blank.Vote, blank.Commit, blank.Log, blank.Config = 0, 0, 0, view.NewLog(0, 0), &view.Config{}
+			if blank.Config = (&view.Config{}); n.Failure != nil || n.Removed {
+				blank.Term, blank.Vote, blank.Commit, blank.Log = 0, 0, 0, view.NewLog(0, 0)
+			}
 			known.Nodes[i] = &blank
 		}
 	}

@@ -18,6 +18,9 @@ func Taken(s *view.Step) *say.Text {
 	}
 	e := &s.Events[i]
 	n := s.View.Node(e.Node)
+	if n.Kind == view.SteppedProgram && !n.Up { // it can have died before it saved the snapshot, or compacted its log
+		return nil
+	}
 	if n.Log.Compacted >= e.Index {
 		return say.New("%v has taken a snapshot at index %d. Its log has no entries up to there any more.", n.ID, e.Index)
 	}

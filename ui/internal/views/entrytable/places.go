@@ -30,8 +30,8 @@ func AreWanted(f *frame.Frame) bool { return KeepsRoom(f) && !showsStart(f) }
 
 // KeepsRoom is AreWanted for a layout that must not change while a node starts.
 func KeepsRoom(f *frame.Frame) bool {
-	hasLongCode := f.RealSource || f.Stack != nil
-	return f.Page == frame.ReadyPage && f.Kind() != view.SteppedProgram && !hasLongCode && !f.Recorded()
+	hasLongCode := f.RealSource || f.Stack != nil || f.Walk != nil
+	return f.Page == frame.ReadyPage && !hasLongCode && !f.Recorded()
 }
 
 func showsStart(f *frame.Frame) bool {
@@ -54,6 +54,9 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	}
 	y := len(p.places)
 	y += p.drawIndexes(body.Sub(grid.Rect{Y: y, W: body.W(), H: body.H() - y}))
+	if n.HidesStore() {
+		return
+	}
 	p.drawStore(body.Row(y))
 	if !p.hasNotesBeside {
 		p.drawNotesBelow(body.Sub(grid.Rect{Y: y + 1, W: body.W(), H: body.H() - y - 1}))
@@ -167,6 +170,10 @@ func (p *picture) drawIndexes(c grid.Canvas) (rows int) {
 	}
 	commit := p.f.T("commit") + " " + strconv.FormatUint(p.n.Commit, 10)
 	x := drawName(c, nameColumn, commit, p.was != nil && p.was.Commit != p.n.Commit)
+	if p.n.HidesApplying() { // the note takes the place of the applied index
+		c.Text(max(x+1, firstColumn), 0, paint.Dim, p.f.Say(p.n.commitNote()))
+		return 1
+	}
 	hasApplied := p.was != nil && p.was.Applied != p.n.Applied
 	if applied = p.f.T("applied") + " " + applied; !p.hasNotesBeside {
 		drawName(c, c.Text(x, 0, paint.Dim, p.f.T(", ")), applied, hasApplied)

@@ -274,6 +274,8 @@ func verdict(f *frame.Frame, room int) []paint.Piece {
 		return []paint.Piece{paint.Label(grid.ClipWords(f.F("linearizability is not checked: %s", v.Unjudged), room))}
 	case v != nil && v.Operations == 0:
 		return []paint.Piece{paint.Label(f.T("linearizability: only puts and reads are checked"))}
+	case v != nil && f.Kind() == view.SteppedProgram && !f.Summary.HasAnsweredRead(v.Step): // puts are linearizable even if they are lost
+		return []paint.Piece{paint.Label(f.T("linearizability: no read was answered"))}
 	case v != nil:
 		operations := f.Plural(v.Operations, "1 operation", "%d operations")
 		isGet := func(o summary.Operation) bool { return o.Kind == view.GetRequest }

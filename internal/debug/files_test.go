@@ -1,0 +1,68 @@
+//go:build unix
+
+package debug_test
+
+import (
+	"fmt"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"raftviz/cluster/labtest"
+	"raftviz/cluster/view"
+)
+
+// The screen of 0.17.0 has saved these files. It did not read the files of a killed node.
+func TestSessionsOf017ThatEndWithAKilledNodeReplay(t *testing.T) {
+	labtest.OnlyLong(t)
+	t.Parallel()
+	p := buildWithLines(t, "raftexample")
+	for _, path := range must(filepath.Glob("testdata/killed/*.raft")) {
+		t.Run(filepath.Base(path), func(t *testing.T) { start(t, p).prints("load "+path, "the replay ended in the same state") })
+	}
+}
+
+func TestShowDiskHasTheFilesOfTheShownStepAndBranch(t *testing.T) {
+	labtest.OnlyLong(t)
+	t.Parallel()
+	r := start(t, buildWithLines(t, "raftexample"))
+	r.do(elected)
+	before := r.At()
+	r.prints("put x 1; settle; show disk 1", "put x=1", "term 2, vote n1, commit 5 is only in the WAL's buffer")
+	r.prints(fmt.Sprintf("goto %d; show disk 1", before), "entries 1/1 to 2/4")
+	if output := r.do("put y 1; settle; show disk 1"); strings.Contains(output, "x=1") || !strings.Contains(output, "put y=1") {
+		t.Error(output)
+	}
+	r.prints("crash 1; show disk 1", "never written")
+	r.prints("why 1", "its disk has the log up to index 5")
+	r.do("crash 1 at raft.go:250; restart 1")
+	r.saw(view.Crashed, "it has not reached its Ready loop")
+	r.do("crash 2; restart 2; crash 2")
+	r.saw(view.Crashed, "its files have its whole log")
+}
+
+func TestOnlyAKillMakesTheFilesPartOfAStep(t *testing.T) {
+	labtest.OnlyLong(t)
+	t.Parallel()
+	r := start(t, smallNode(t, "saveWAL(rd) //", "if !has(rd, \"unsaved\") {\nsaveWAL(rd)\n}\nif has(rd, \"boom\") {\npanic(1)\n} //",
+		"func main() {", "func has(rd raft.Ready, word string) bool { return len(rd.Entries) > 0 && bytes.Contains(rd.Entries[0].Data, []byte(word)) }\n\nfunc main() {"))
+	r.do("cluster nodes=1; " + elected + "put boom 1; settle")
+	r.fails("expect node(1).last >= 0", "unknown")
+	if r.prints("show disk 1", "put boom=1"); r.View().Node(1).Disk.Killed != nil {
+		t.Error("the step has files that can differ in a replay")
+	}
+
+	// A saved session has the steps of its violations, so they stay where 0.17.0 has found them.
+	r.do("cluster nodes=1; " + elected + "put unsaved 1; settle; crash 1; expect len(violations) == 0; restart 1; violated durability")
+}
+
+func TestAProgramThatGivesRaftItsLoadedSnapshotGetsNoWarning(t *testing.T) {
+	labtest.OnlyLong(t)
+	t.Parallel()
+	r := start(t, buildWithLines(t, "raftexample"))
+	r.do("cluster snapshot=3 catchup=1; " + elected + "put a 1; settle; crash 2; restart 2; crash 3")
+	r.do("put a 2; put b 3; put c 4; put d 5; put e 6; settle; restart 3; until caughtUp")
+	if warnings := r.events(view.Warned); warnings != "" {
+		t.Error(warnings)
+	}
+}
