@@ -8,7 +8,7 @@ import (
 
 // Program is what only the Listing of Watched files has.
 type Program struct {
-	// isUp is set while a process runs, and hasSnapshotter once one has called snap.New.
+	// isUp is set while a process runs, and hasSnapshotter once one has used a Snapshotter.
 	isUp, hasSnapshotter bool
 	// loadAt is the user's line that has called Snapshotter.Load in a start, "" for none.
 	loadAt string
@@ -31,7 +31,7 @@ func (l *Listing) Readings() []Reading {
 		return []Reading{{Result: say.OfError(left.Err)}}
 	}
 	snapshot := Reading{"LoadNewestAvailable", saySnapshot(left.Snapshot)}
-	if !p.hasSnapshotter {
+	if !p.hasSnapshotter && left.Snapshot.Index > 0 {
 		snapshot.Function = "ValidSnapshotEntries"
 		snapshot.Result = say.New("%s at its end; the program's own snapshot files are unknown", snapshot.Result)
 	}

@@ -66,3 +66,11 @@ func TestAProgramThatGivesRaftItsLoadedSnapshotGetsNoWarning(t *testing.T) {
 		t.Error(warnings)
 	}
 }
+
+// The small node makes its Snapshotter with a relative path, and then changes its working directory.
+func TestTheSnapshotFilesAreKnownAfterARestartInAnotherFolder(t *testing.T) {
+	labtest.OnlyLong(t)
+	t.Parallel()
+	r := start(t, smallNode(t))
+	r.prints(elected+"put a 1; settle; put b 1; settle; crash 2; restart 2; crash 2; show disk 2", "LoadNewestAvailable: snapshot 2/5")
+}

@@ -78,7 +78,7 @@ func (c fileScene) run(s *screen) (lines []*linelog.Line) {
 		s.Do(labtest.Lines(c.before)...)
 		first = s.M.at + 1
 	}
-	s.Do(labtest.Lines(c.action)...)
+	s.Enter(labtest.Lines(c.action)...) // raftexample has a breach
 	for _, l := range s.M.logOf(c.node).Lines {
 		kind := l.Source.String()
 		if rd := s.M.trace.step(max(l.Step-1, 0)).View.Node(c.node).Ready; rd != nil {
@@ -95,13 +95,15 @@ func (c fileScene) run(s *screen) (lines []*linelog.Line) {
 func (c fileScene) crashBefore(s *screen, l *linelog.Line) {
 	clusters := func() []string { all, _ := filepath.Glob(os.TempDir() + "/nodes-*"); return all }
 	old, branch := clusters(), s.M.state.Branch.Name
-	s.Do(fmt.Sprintf("crash %d at %s:%d count %d step %d", c.node, filepath.Base(l.File), l.Line, s.M.trace.lab.Lines(c.node).CountInStep(l), l.Step))
+	s.Do(fmt.Sprint("goto ", l.Step))
+	s.M.openWalk(c.node, l, "")
+	s.Press("c")
+	s.showsCode("has died")
 	crashed := s.M.state.Branch.Name
-	defer s.Do("branch "+branch, "delete-branch "+crashed)
+	defer s.Enter("branch "+branch, "delete-branch "+crashed)
 	folder := slices.DeleteFunc(clusters(), func(dir string) bool { return slices.Contains(old, dir) })[0]
 	files := readWithEtcd(s.T, folder, c.node)
 
-	s.M.selectNode(c.node)
 	s.Press("7")
 	s.showsCode(files.texts...)
 	if rows := strings.Count(s.M.View(), "✓ entry"); rows != len(files.entries) {
@@ -111,7 +113,7 @@ func (c fileScene) crashBefore(s *screen, l *linelog.Line) {
 		return
 	}
 	files.compare(s, c.node)
-	s.Do(fmt.Sprint("restart ", c.node))
+	s.Enter(fmt.Sprint("restart ", c.node))
 	files.compare(s, c.node)
 	if differs := s.M.view().Timing.OtherSnapshots[c.node] != nil; differs != (files.newest != files.at.Index) {
 		s.T.Fatalf("Load returns index %d, and LoadNewestAvailable %d:\n%s", files.newest, files.at.Index, s.M.View())

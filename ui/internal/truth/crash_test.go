@@ -159,6 +159,9 @@ func init() {
 		speak: func(m *moment) {
 			for _, id := range m.nodesOfPanes() {
 				for _, power := range []bool{false, true} {
+					if power && m.isOfProgram() {
+						continue
+					}
 					if t := m.crashOf(id, power); t.event != nil {
 						m.listen(topic{asked: fmt.Sprint("crash ", id, ", power: ", power), id: id, more: t}, func() {
 							say.English(t.event)

@@ -290,7 +290,7 @@ func (s *statement) survivesAsRecord() bool {
 		})
 	}
 	files, err := b.lab.Disk(s.id)
-	return err == nil && uint64(len(files.Records)) >= s.index
+	return err == nil && uint64(count(files.Records, func(r disk.Record) bool { return r.Where != disk.NeverWritten })) >= s.index
 }
 
 func inspectedFileChecks() checks {

@@ -136,20 +136,9 @@ func traceProgramChecks() checks {
 
 func safetyProgramChecks() checks {
 	return checks{
-		"holds for the entries that raft has returned": fact(func(s *statement) bool { return s.violationOfRow() == nil }),
-		"%s has got its 204, and is lost": prediction(func(s *statement) bool {
-			r := s.args[0].(*view.Request)
-			hasIt := func(n *view.Node) bool {
-				return s.lab.Processes().EntryOf(r, n.Log) != nil && n.Commit >= s.lab.Processes().EntryOf(r, n.Log).Index
-			}
-			isAnswer := func(e view.Event) bool { return e.Subject != nil && e.Subject.(*view.Request).ID == r.ID }
-			b := s.branch()
-			for _, line := range []string{"heal", "restart 1", "restart 2", "restart 3", "run 30"} {
-				b.do("%s", line)
-			}
-			return slices.ContainsFunc(s.eventsOf(view.Answered), isAnswer) && !slices.ContainsFunc(b.view().Nodes, hasIt)
-		}),
-		"no breach was seen": fact(func(s *statement) bool { return len(s.eventsOf(view.Breached)) == 0 }),
+		"holds for the entries that raft has returned":                fact(func(s *statement) bool { return s.violationOfRow() == nil }),
+		"%s has got its 204, and is lost":                             prediction(staysLostAfter204),
+		"no breach was seen":                                          fact(func(s *statement) bool { return len(s.eventsOf(view.Breached)) == 0 }),
 		"no property is violated; the program's store is not checked": fact(func(s *statement) bool { return len(s.eventsOf(view.Violated)) == 0 }),
 		`"fill" has led to no snapshot; does the program have the arguments for which the script was written?`: fact(func(s *statement) bool {
 			return s.v.HasFill() && len(s.eventsOf(view.TriggeredSnapshot))+len(s.eventsOf(view.SavedSnapshot)) == 0

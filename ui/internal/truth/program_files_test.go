@@ -3,7 +3,6 @@ package truth
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"raftviz/cluster/disk"
 	"raftviz/cluster/view"
@@ -13,11 +12,10 @@ import (
 
 func hasEndedByItself(n *view.Node) bool { return !n.Up && (n.Failure != nil || n.Removed) }
 
-// lineOfRecord returns the line of the small node that writes the WAL's record of a snapshot.
-func lineOfRecord(r *run) int {
-	p := r.lab.Program()
-	before, _, _ := strings.Cut(*p.Files[p.File], "wal.SaveSnapshot(")
-	return strings.Count(before, "\n") + 1
+// aboutFiles has the texts about the files of a program for which the speaker's own check holds.
+var aboutFiles = []string{
+	"files of %v", "These are the files at step %d.", "%v's disk has commit index %d", "%v is down; its disk has the entry and commit index %d",
+	"%v is down, and a restart would not read %v from its files", "✗ snapshot %s has a record in the WAL, but no file", lostCommitOfSnapshot,
 }
 
 func fileProgramChecks() checks {
@@ -26,10 +24,18 @@ func fileProgramChecks() checks {
 			n := s.crashOf(s.subject().ID, false).restarted
 			return n.Log.Last() == s.number(0) && n.Term == s.number(1)
 		}),
-		"files of %v": fact(func(s *statement) bool { return s.nodeID(0) == s.id }),
+		"term %d, vote %s, commit %d": fact(func(s *statement) bool {
+			files := s.crashOf(s.id, false).files
+			names := func(r disk.Record) bool {
+				return s.namesHardState(r.Hard.Term, view.NodeID(r.Hard.Vote), r.Hard.Commit)
+			}
+			return slices.ContainsFunc(files.Records, names)
+		}),
+		"The places of this node's entries are unknown.": fact(func(s *statement) bool { return hasEndedByItself(s.subject()) }),
 		"○ in the buffer": prediction(func(s *statement) bool {
 			return s.subject().Up && len(s.rowsWith(s.format)) <= s.countRecords(disk.NeverWritten)
 		}),
+		"in the file": prediction((*statement).survivesAsRecord),
 	}.and(diskProgramChecks(), headerProgramChecks(), crashProgramChecks())
 }
 
@@ -69,6 +75,7 @@ func (s *statement) lastSavedCommit() uint64 {
 	return e.Subject.(*view.Ready).Hard.Commit
 }
 
+// headerProgramChecks has the warnings about a start with two snapshots.
 func headerProgramChecks() checks {
 	// hasStartedBehindAFile reports whether a node has started with a snapshot file after the beginning of its log.
 	hasStartedBehindAFile := func(s *statement, id view.NodeID) bool {
@@ -82,6 +89,8 @@ func headerProgramChecks() checks {
 	}
 	return checks{
 		"! %v and its raft loaded different snapshots": fact(func(s *statement) bool { return hasStartedBehindAFile(s, s.nodeID(0)) }),
+		"%v has loaded snapshot %v at %s in step %d, but its raft has started after index %d, so older entries can be applied over it": fact(
+			func(s *statement) bool { return hasStartedBehindAFile(s, s.nodeID(0)) }),
 		"! snapshots differ": fact(func(s *statement) bool {
 			return slices.ContainsFunc(s.v.Nodes, func(n *view.Node) bool { return hasStartedBehindAFile(s, n.ID) })
 		}),
@@ -95,4 +104,22 @@ func crashProgramChecks() checks {
 			return t.loss() == "" && t.restarted.Log.Last() == t.before.Log.Last() && t.restarted.Commit == t.before.Commit
 		}),
 	}
+}
+
+// staysLostAfter204 checks that a put was answered, and that no node commits it when all are up and connected.
+func staysLostAfter204(s *statement) bool {
+	r, b := s.args[0].(*view.Request), s.branch()
+	answer, _ := s.lastEvent(func(e *view.Event) bool {
+		put, isPut := e.Subject.(*view.Request)
+		return e.Kind == view.Answered && isPut && put.ID == r.ID
+	})
+	b.do("heal")
+	for _, n := range s.v.Nodes {
+		b.do("restart %d", n.ID) // it can be up already
+	}
+	b.do("run 30")
+	return answer != nil && every(b.view().Nodes, func(n *view.Node) bool {
+		e := b.lab.Processes().EntryOf(r, n.Log)
+		return e == nil || e.Index > n.Commit
+	})
 }

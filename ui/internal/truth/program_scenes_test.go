@@ -69,9 +69,11 @@ var programScenes = []programScene{
 		trace x => is committed
 		judge`},
 	{"a kill", electFirst + `
+		put y 1 nowait
 		put x 1
 		crash 1
-		trace x => n1 went down before it saved 2/5
+		check => put y=1 (request 1) has got its 204, and is lost
+		trace x => n1 went down before it saved 2/6
 		why 1 => its disk has the log up to index 4
 		why leader => unknown: a program is not replayed
 		judge
@@ -89,8 +91,7 @@ var programScenes = []programScene{
 		put x 1 nowait
 		trace x => answered 204, not committed
 		crash 1
-		trace x => answered, and lost
-		check => has got its 204, and is lost
+		trace x => the log of n2, n3 is not known
 		judge`},
 	{"a removal", electFirst + `
 		remove 1
@@ -117,15 +118,13 @@ var programScenes = []programScene{
 		run 2
 		judge`},
 	{"two snapshots", electFirst + `
-		put x 1
+		put stray-snapshot-2 1
 		settle
 		judge
-		fill 6
-		crash 2 at main.go:$record
-		until !node(2).up
+		crash 2
 		judge
 		restart 2
-		why 2 => n2 has loaded snapshot 2/
+		why 2 => n2 has loaded snapshot 2/5
 		judge`},
 	{"a panic", electFirst + `
 		put panic-2 1
@@ -143,7 +142,7 @@ func (scene programScene) play(t *testing.T, open func() *session.Session) {
 	r := runOnProgram(t, scene.name, "cluster", open)
 	var steps []int
 	for line := range strings.Lines(scene.script) {
-		line = strings.ReplaceAll(strings.TrimSpace(line), "$record", fmt.Sprint(lineOfRecord(r)))
+		line = strings.TrimSpace(line)
 		asked, text, isWanted := strings.Cut(line, " => ")
 		if !isWanted {
 			asked, text, _ = strings.Cut(line, " != ")

@@ -148,10 +148,11 @@ func boxProgramChecks() checks {
 
 // logProgramChecks has the texts about logs and configurations, which the panes and the inspector share.
 func logProgramChecks() checks {
-	someNodeIsDown := fact(func(s *statement) bool { return slices.ContainsFunc(s.v.Nodes, hasEndedByItself) })
+	someNodeIsDown := fact(func(s *statement) bool { return !every(s.v.Nodes, isUp) })
 	return checks{
-		"its entries are unknown": someNodeIsDown, "unknown": someNodeIsDown,
-		"is committed": fact(func(s *statement) bool { return s.wasCommitted(s.subject().Log.Term(s.index), s.index) }),
+		"its entries are unknown": fact(func(s *statement) bool { return slices.ContainsFunc(s.v.Nodes, hasEndedByItself) }),
+		"unknown":                 someNodeIsDown,
+		"is committed":            fact(func(s *statement) bool { return s.wasCommitted(s.subject().Log.Term(s.index), s.index) }),
 		", committed": fact(pendingRowsWith(", committed", func(s *statement, e *raftpb.Entry, _ string) bool {
 			return s.wasCommitted(e.Term, e.Index)
 		})),
@@ -163,7 +164,10 @@ func screenProgramChecks() checks {
 	return checks{
 		"open the call": fact(marksTheRightLines), // each code pane has this text
 		"linearizability: no read was answered": fact(func(s *statement) bool {
-			return !slices.ContainsFunc(s.eventsOf(view.Acknowledged), func(e view.Event) bool { return e.Subject.(*view.Request).Kind == view.ReadRequest })
+			answer, _ := s.lastEvent(func(e *view.Event) bool {
+				return e.Kind == view.Acknowledged && e.Subject.(*view.Request).Kind == view.ReadRequest
+			})
+			return answer == nil
 		}),
 		"no violation": fact(func(s *statement) bool { return violatedProperties(s) == 0 }),
 		"✗ error": fact(ofRequest(func(s *statement, r *view.Request) bool {

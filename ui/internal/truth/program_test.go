@@ -69,7 +69,8 @@ func buildSmallNode(t *testing.T) func() *session.Session {
 	plant := strings.NewReplacer(
 		save, `if makes("panic", rd) { panic("planted") } else if !makes("no-save", rd) { `+save+` }`,
 		"\tstartRaft()\n", "\tstartRaft()\n\tsnapshots.Load()\n", // as the store of raftexample does
-		advance, `if !makes("no-advance", rd) { `+advance+` }`,
+		advance, `if makes("stray-snapshot", rd) { snapshots.SaveSnap(raftpb.Snapshot{Metadata: raftpb.SnapshotMetadata{Term: 2, Index: 5}}) }
+			if !makes("no-advance", rd) { `+advance+` }`,
 	)
 	files := map[string][]byte{"main.go": []byte(plant.Replace(labtest.JoinGoFiles(program.SmallNodeFiles())) + mistakes)}
 	for _, name := range []string{"go.mod", "go.sum"} {
@@ -86,7 +87,7 @@ func buildSmallNode(t *testing.T) func() *session.Session {
 			t.Fatal(err)
 		}
 	}
-	built, err := debug.BuildWith(t.Context(), dir, debug.Options{Arguments: []string{"--snapshot", "6"}, Patience: time.Minute, Lines: true})
+	built, err := debug.Build(t.Context(), dir, []string{"--snapshot", "6"}, time.Minute)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -154,7 +155,7 @@ func claimsUnknown(s *statement) bool {
 		}
 	}
 	_, hasOwnCheck := programChecks[s.format]
-	return unknownTopics.MatchString(s.format) && !hasOwnCheck && !slices.Contains(aboutRaftOnly, s.format) && !claimsNothingOnScreen(s)
+	return unknownTopics.MatchString(s.format) && !hasOwnCheck && !slices.Contains(slices.Concat(aboutRaftOnly, aboutFiles), s.format) && !claimsNothingOnScreen(s)
 }
 
 // checkOf returns the check of a statement. ok is false if the speaker only passes the text on.

@@ -64,7 +64,10 @@ func hideUnknownCells(row []string, n *view.Node) {
 	const term, vote, commit, applied, log, configuration = 2, 3, 5, 6, 7, 10
 	row[applied] = "?"
 	if !n.Up {
-		for _, column := range []int{term, vote, commit, log, configuration} {
+		row[configuration] = "?"
+	}
+	if hasEndedByItself(n) {
+		for _, column := range []int{term, vote, commit, log} {
 			row[column] = "?"
 		}
 	}
