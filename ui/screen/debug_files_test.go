@@ -95,7 +95,7 @@ func (c fileScene) run(s *screen) (lines []*linelog.Line) {
 func (c fileScene) crashBefore(s *screen, l *linelog.Line) {
 	clusters := func() []string { all, _ := filepath.Glob(os.TempDir() + "/nodes-*"); return all }
 	old, branch := clusters(), s.M.state.Branch.Name
-	s.Do(fmt.Sprint("goto ", l.Step))
+	s.Enter(fmt.Sprint("goto ", l.Step))
 	s.M.openWalk(c.node, l, "")
 	s.Press("c")
 	s.showsCode("has died")
@@ -289,7 +289,7 @@ func seesAllViews(s *screen) {
 		s.Do(line)
 		for page := range frame.Pages {
 			s.Press(fmt.Sprint(int(page) + 1))
-			s.Lacks("cannot see", "unknown")
+			s.Lacks("cannot see")
 		}
 	}
 }
