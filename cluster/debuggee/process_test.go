@@ -146,7 +146,7 @@ func TestOnlyAMissingPeerThatIsAMemberIsAGap(t *testing.T) {
 		if why := p.Unsent(&s); (why == nil) != (step == 0) {
 			t.Errorf("step %d: the reason is %v", step, why)
 		}
-		p.EndStep(step)
+		p.EndStep(step, 0)
 	}
 	isMember := func(id view.NodeID) bool { return id <= 3 }
 	for at, want := range map[int]string{1: "[]", 4: "[the transport of n1 has no peer n3; step 2 has the first lost message]"} {

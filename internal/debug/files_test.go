@@ -41,19 +41,45 @@ func TestShowDiskHasTheFilesOfTheShownStepAndBranch(t *testing.T) {
 	r.saw(view.Crashed, "its files have its whole log")
 }
 
-func TestOnlyAKillMakesTheFilesPartOfAStep(t *testing.T) {
+// plantedByKey makes a mistake in a Ready whose first entry has a word.
+const plantedByKey = `has := func(word string) bool { return len(rd.Entries) > 0 && bytes.Contains(rd.Entries[0].Data, []byte(word)) }
+if !has("unsaved") {
+	saveWAL(rd)
+}
+if has("load") {
+	snapshots.Load()
+}
+if has("boom") {
+	panic(1)
+} //`
+
+func TestTheFilesOfTheSmallNode(t *testing.T) {
 	labtest.OnlyLong(t)
 	t.Parallel()
-	r := start(t, smallNode(t, "saveWAL(rd) //", "if !has(rd, \"unsaved\") {\nsaveWAL(rd)\n}\nif has(rd, \"boom\") {\npanic(1)\n} //",
-		"func main() {", "func has(rd raft.Ready, word string) bool { return len(rd.Entries) > 0 && bytes.Contains(rd.Entries[0].Data, []byte(word)) }\n\nfunc main() {"))
-	r.do("cluster nodes=1; " + elected + "put boom 1; settle")
-	r.fails("expect node(1).last >= 0", "unknown")
-	if r.prints("show disk 1", "put boom=1"); r.View().Node(1).Disk.Killed != nil {
-		t.Error("the step has files that can differ in a replay")
+	p := smallNode(t, "saveWAL(rd) //", plantedByKey)
+	alone := func(t *testing.T, lines string) run {
+		r := start(t, p)
+		r.do("cluster nodes=1; " + elected + lines)
+		return r
 	}
-
-	// A saved session has the steps of its violations, so they stay where 0.17.0 has found them.
-	r.do("cluster nodes=1; " + elected + "put unsaved 1; settle; crash 1; expect len(violations) == 0; restart 1; violated durability")
+	t.Run("no step has those of a process that has ended by itself", func(t *testing.T) {
+		r := alone(t, "put boom 1; settle")
+		r.fails("expect node(1).last >= 0", "unknown")
+		if r.prints("show disk 1", "put boom=1"); r.View().Node(1).Disk.Killed != nil {
+			t.Error("the step has files that can differ in a replay")
+		}
+	})
+	t.Run("a violation has the step that a session of 0.17.0 has saved", func(t *testing.T) {
+		alone(t, "put unsaved 1; settle; crash 1; expect len(violations) == 0; restart 1; violated durability")
+	})
+	t.Run("a load after the start is not listed", func(t *testing.T) {
+		if output := alone(t, "put load 1; settle").do("show disk 1"); strings.Contains(output, "Load:") {
+			t.Error(output)
+		}
+	})
+	t.Run("a relative folder of snapshots is found after a change of the directory", func(t *testing.T) {
+		alone(t, "put a 1; settle; put b 1; settle; put c 1; settle; crash 1; restart 1; crash 1").prints("show disk 1", "LoadNewestAvailable: snapshot 2/5")
+	})
 }
 
 func TestAProgramThatGivesRaftItsLoadedSnapshotGetsNoWarning(t *testing.T) {
@@ -65,12 +91,4 @@ func TestAProgramThatGivesRaftItsLoadedSnapshotGetsNoWarning(t *testing.T) {
 	if warnings := r.events(view.Warned); warnings != "" {
 		t.Error(warnings)
 	}
-}
-
-// The small node makes its Snapshotter with a relative path, and then changes its working directory.
-func TestTheSnapshotFilesAreKnownAfterARestartInAnotherFolder(t *testing.T) {
-	labtest.OnlyLong(t)
-	t.Parallel()
-	r := start(t, smallNode(t))
-	r.prints(elected+"put a 1; settle; put b 1; settle; crash 2; restart 2; crash 2; show disk 2", "LoadNewestAvailable: snapshot 2/5")
 }

@@ -75,9 +75,12 @@ func TestAProgramHoldsARequestUntilALogOrAReadyHasIt(t *testing.T) {
 		n2.Role, n2.Log = view.Leader, n2.Log.Append(putEntry)
 		return view.Event{Kind: view.RanStatement, Node: 2}
 	}
-	crashes := func(_, n2 *view.Node) view.Event { n2.Up = false; return view.CrashedEvent(2, false, 0) }
+	crashes := func(_, n2 *view.Node) view.Event {
+		n2.Up, n2.Unknown = false, n2.Unknown|view.FactTerm|view.FactLog // its files cannot be read
+		return view.CrashedEvent(2, false, 0)
+	}
 	restarts := func(_, n2 *view.Node) view.Event {
-		n2.Up, n2.Log = true, view.NewLog(0, 0)
+		n2.Up, n2.Log, n2.Unknown = true, view.NewLog(0, 0), n2.Unknown&^(view.FactTerm|view.FactLog)
 		return view.Event{Kind: view.Started, Node: 2}
 	}
 	const held, nowhere = "n2 has got the request, but no log or Ready has had it yet", "no leader has appended it to its log"
