@@ -92,3 +92,12 @@ func TestAProgramThatGivesRaftItsLoadedSnapshotGetsNoWarning(t *testing.T) {
 		t.Error(warnings)
 	}
 }
+
+func TestAWatchOfAnErrorIsNotRefusedForItsLastType(t *testing.T) {
+	labtest.OnlyLong(t)
+	t.Parallel()
+	const planted = "\t_, statErr := os.Stat(\"missing\")\n\tdone := make(chan error, 1)\n\tdone <- statErr\n\tstartRaft()\n"
+	r := start(t, buildWithLines(t, module(t, edited(t, "\tstartRaft()\n", planted))))
+	r.do("cluster nodes=1; watch statErr")
+	r.fails("watch var done", "records only the type")
+}

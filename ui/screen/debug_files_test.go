@@ -216,7 +216,11 @@ func crashesInASnapshot(s *screen) {
 	s.showsCode("n1 has died before raft.go:131", "It lost the commit index 8", "7 shows its files")
 	s.Press("7")
 	s.showsCode("commit 8 6 ✗ never written", "n1 has died before raft.go:131", "It lost the commit index 8")
-	s.Lacks("has taken a snapshot", "shows its files")
+	for _, text := range []string{"has taken a snapshot", "shows its files"} {
+		if strings.Contains(s.M.Status().Note, text) {
+			s.T.Errorf("the caption has %q: %s", text, s.M.Status().Note)
+		}
+	}
 	s.Do(fmt.Sprint("goto ", s.M.at-1))
 	s.showsCode("commit 8 6 ○ in the buffer")
 	s.Lacks("0008.snap")
@@ -249,7 +253,7 @@ func loadsTwoSnapshots(s *screen) {
 	goToStop(s, 6, 3)
 	s.Lacks("different snapshots", "snapshots differ")
 	s.Press(" ")
-	s.Shows("snapshots")
+	s.Shows("snapshots", "Stop 4 of 9")
 	s.Resize(80, 24)
 	s.Shows("! snapshots differ")
 	s.Resize(200, 50)
