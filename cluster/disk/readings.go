@@ -56,7 +56,7 @@ func (l *Listing) warnings() (all []*say.Text) {
 	}
 	switch last := &l.Records[len(l.Records)-1]; last.Where {
 	case NeverWritten:
-		all = append(all, say.New("%s was only in the WAL's buffer, and was never written", last.Text))
+		all = append(all, say.New("%s was only buffered, and never written", last.Text))
 	case Buffered:
 		all = append(all, say.New("%s is only in the WAL's buffer", last.Text))
 	}

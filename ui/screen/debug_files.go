@@ -14,6 +14,9 @@ import (
 
 // This file tells what the crash of a user's program has lost, and leads to its files.
 
+// showsDeath reports whether the walk shows the line before which its node has crashed.
+func (m *Model) showsDeath() bool { return m.shownWalk() != nil && m.walk.line.IsFatal }
+
 // sayLoss returns the sentence about what a node has lost, "" unless it has crashed in the shown step.
 func (m *Model) sayLoss(id view.NodeID) string {
 	for _, e := range m.trace.step(m.at).Events {
@@ -43,13 +46,10 @@ func (m *Model) sayLostPuts(since int) string {
 			lost = append(lost, o.Request)
 		}
 	}
-	switch len(lost) {
-	case 0:
-		return ""
-	case 1:
+	if len(lost) == 1 {
 		return m.F("The request %s has got its 204, and is lost.", lost[0].Brief().Asks())
 	}
-	return m.F("%d puts have got their 204, and are lost.", len(lost))
+	return Unless(len(lost) == 0, m.F("%d puts have got their 204, and are lost.", len(lost)))
 }
 
 // tellLosses begins the caption with the crashes and the lost puts after an earlier step.

@@ -229,8 +229,10 @@ func crashesInASnapshot(s *screen) {
 func losesAnAnsweredPut(s *screen) {
 	const lost = "The request put x=1 has got its 204, and is lost."
 	goToStop(s, 2, 5)
+	s.Resize(80, 24)
 	s.Press("c")
-	s.showsCode("It lost entry 2/5", lost)
+	s.showsCode("It lost entry 2/5", lost, "7 shows its files")
+	s.Resize(120, 35)
 	s.Press("R", "6", ".")
 	s.Lacks(lost, "✓ linearizable")
 	s.Shows("no read was answered")

@@ -30,7 +30,7 @@ func verdictChecks() checks {
 
 		"; %d not checked": newer, "; %d not checked, :check checks them": newer,
 		"linearizability: not checked yet": unchecked, "linearizability: not checked; :check checks it": unchecked, "not checked; :check checks it": unchecked,
-	}.and(elsewhere("linearizability: no read was answered"))
+	}.and(elsewhere("linearizability: no read was answered up to step %d"))
 }
 
 // timedRequest is a request with the step of its answer, which is math.MaxInt for none.

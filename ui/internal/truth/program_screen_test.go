@@ -163,11 +163,11 @@ func logProgramChecks() checks {
 func screenProgramChecks() checks {
 	return checks{
 		"open the call": fact(marksTheRightLines), // each code pane has this text
-		"linearizability: no read was answered": fact(func(s *statement) bool {
-			answer, _ := s.lastEvent(func(e *view.Event) bool {
+		"linearizability: no read was answered up to step %d": fact(func(s *statement) bool {
+			answersRead := func(e view.Event) bool {
 				return e.Kind == view.Acknowledged && e.Subject.(*view.Request).Kind == view.ReadRequest
-			})
-			return answer == nil
+			}
+			return !s.anyStep(0, s.int(0), func(step *view.Step) bool { return slices.ContainsFunc(step.Events, answersRead) })
 		}),
 		"no violation": fact(func(s *statement) bool { return violatedProperties(s) == 0 }),
 		"✗ error": fact(ofRequest(func(s *statement, r *view.Request) bool {

@@ -275,7 +275,7 @@ func verdict(f *frame.Frame, room int) []paint.Piece {
 	case v != nil && v.Operations == 0:
 		return []paint.Piece{paint.Label(f.T("linearizability: only puts and reads are checked"))}
 	case v != nil && f.Kind() == view.SteppedProgram && !f.Summary.HasAnsweredRead(v.Step): // puts are linearizable even if they are lost
-		return []paint.Piece{paint.Label(f.T("linearizability: no read was answered"))}
+		return []paint.Piece{paint.Label(f.F("linearizability: no read was answered up to step %d", v.Step))}
 	case v != nil:
 		operations := f.Plural(v.Operations, "1 operation", "%d operations")
 		isGet := func(o summary.Operation) bool { return o.Kind == view.GetRequest }
