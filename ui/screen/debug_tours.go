@@ -216,6 +216,9 @@ func supplyTourKeys(m *Model) {
 // tourHints returns the keys of the bottom line during a tour. A narrow screen drops the last ones.
 func (m *Model) tourHints() []frame.Hint {
 	next, previous := m.hintFor(keyaction.Step, m.T("next stop")), m.hintFor(keyaction.Back, m.T("previous stop"))
+	if m.tour.isAtFiles(m) {
+		return []frame.Hint{next, previous}
+	}
 	if m.isInExact() || m.hasSelected() || m.walk.line.IsFatal {
 		return append([]frame.Hint{next, previous}, m.walkHints()...)
 	}
