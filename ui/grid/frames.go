@@ -20,8 +20,10 @@ func (c Canvas) Frames(style Style, frames ...Rect) {
 		c.g.drawBorders(area.X, area.Y+y, row, style)
 	}
 	for y := range area.H {
-		for x := range area.W {
-			c.joinLine(area.X+x, area.Y+y, sides[y*area.W+x], style)
+		for x, own := range c.g.cells[(area.Y+y)*c.g.w+area.X:][:area.W] {
+			if own.style == style {
+				c.joinLine(area.X+x, area.Y+y, sides[y*area.W+x], style)
+			}
 		}
 	}
 }
@@ -48,13 +50,17 @@ func addSides(sides []uint8, width int, r Rect) {
 // drawBorders draws the lines of a row from column x on. A horizontal line keeps a blank beside each text.
 func (g *Grid) drawBorders(x, y int, sides []uint8, style Style) {
 	row := g.cells[y*g.w+x:][:len(sides)]
-	isEdge := func(i int) bool { return sides[i]&down != 0 || sides[i]&(left|right) != left|right }
-	for i := range sides {
-		if sides[i] != 0 && isEdge(i) {
-			g.set(x+i, y, frameSigns[sides[i]], 1, style)
+	hasLine := false
+	for i, s := range sides {
+		switch {
+		case s == 0:
+		case s&(left|right|down) == left|right:
+			hasLine = true
+		default:
+			g.set(x+i, y, frameSigns[s], 1, style)
 		}
 	}
-	for start := 0; start < len(row); start++ {
+	for start := 0; hasLine && start < len(row); start++ {
 		end := start
 		for end < len(row) && sides[end] != 0 && row[end] == (cell{r: ' '}) {
 			end++
@@ -88,9 +94,6 @@ func fillGap(cells []cell, style Style) {
 // joinLine gives a cell of a line the sign for its own sides, and for the straight lines that end at it.
 func (c Canvas) joinLine(x, y int, sides uint8, style Style) {
 	own := &c.g.cells[y*c.g.w+x]
-	if own.style != style {
-		return
-	}
 	has := func(x, y int, sign rune) bool {
 		return c.clip.Contains(x, y) && c.g.cells[y*c.g.w+x] == cell{sign, style}
 	}
