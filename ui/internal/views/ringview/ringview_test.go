@@ -281,11 +281,15 @@ func TestAnOpenQuestionHidesWhatTheClusterKnows(t *testing.T) {
 	}
 }
 
-func TestAProgramThatRunsHasItsLogAlthoughItsFilesAreUnknown(t *testing.T) {
+func TestOnlyAProgramThatHasEndedByItselfLacksItsLog(t *testing.T) {
 	f := ledByN1(t, "nodes=3", "put x 1; settle; crash 2")
 	for _, n := range f.View().Nodes {
 		n.Kind, n.Unknown = view.SteppedProgram, view.FactDisk|view.FactStore
 	}
+	if got := text(f); strings.Count(got, "2/5 x=1") != 3 {
+		t.Errorf("n2 must have the log that its files had at the kill:\n%s", got)
+	}
+	f.View().Node(2).Unknown |= view.FactTerm // it has ended by itself
 	if got := text(f); strings.Count(got, "2/5 x=1") != 2 || !strings.Contains(got, "n2 ✗  ?") {
 		t.Errorf("only n1 and n3 must have a log:\n%s", got)
 	}

@@ -10,6 +10,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/pane/notate"
 )
 
 // withExactReady replaces the variable that has a Ready by the fields of that Ready, as raft has returned them. step is the one
@@ -73,7 +74,7 @@ func formatField(f *frame.Frame, rows []exact.Row) (value, table string) {
 		switch {
 		case row.Depth > 1:
 		case row.Entry != nil:
-			value += fmt.Sprintf("  %d/%d (%s)", row.Entry.Term, row.Entry.Index, f.Say(row.Gloss))
+			value += fmt.Sprintf("  %s (%s)", notate.Position(row.Entry.Term, row.Entry.Index), f.Say(row.Gloss))
 		case row.Message != nil:
 			value += fmt.Sprintf("  %v→%v", row.Message.Type, row.Message.To)
 		default:
