@@ -1,7 +1,5 @@
 package view
 
-import "slices"
-
 // NodeKind says what a node is, and so where its steps come from. It does not depend on the facts that are known.
 // A node in another process is an OwnNode: see Node.Remote.
 type NodeKind uint8
@@ -40,15 +38,3 @@ func (n *Node) hides(f Facts) bool { return n.Kind == SteppedProgram && n.Unknow
 
 // waitsInPropose reports whether the Ready loop of a stepped program waits for a leader.
 func (n *Node) waitsInPropose() bool { return n.Waiting != nil && n.Waiting.BlockedAt != nil }
-
-// WithLastSeen returns the view with Timing.LastSeen in place of each killed program whose files were read. The checksums of saved
-// sessions cover this form, and the violations that they have must be found in the same steps.
-func (v View) WithLastSeen() View {
-	for i, n := range v.Nodes {
-		if n.Kind == SteppedProgram && !n.Up && !n.HidesTerm() {
-			v.Nodes = slices.Clone(v.Nodes)
-			v.Nodes[i] = v.Timing.LastSeen[n.ID]
-		}
-	}
-	return v
-}

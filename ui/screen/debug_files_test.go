@@ -194,6 +194,7 @@ func TestTheScreenTellsWhatACrashOfRaftexampleLeaves(t *testing.T) {
 	example := buildExample(t)
 	for name, test := range map[string]func(*screen){
 		"snapshot": crashesInASnapshot, "204": losesAnAnsweredPut, "two snapshots": loadsTwoSnapshots, "storage": readsTheStorage, "views": seesAllViews,
+		"new member": losesANewMember,
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := example.open(t)
@@ -263,6 +264,25 @@ func loadsTwoSnapshots(s *screen) {
 	for _, line := range []string{"why 3", "check"} {
 		s.Enter(line)
 		s.showsCode("snapshot 2/8 at kvstore.go:116")
+		s.M.overlay = nil
+	}
+	s.Do("fork", "run 5", "crash 3", "restart 3") // it has caught up, so this start loads one snapshot
+	s.Lacks("different snapshots", "snapshots differ")
+}
+
+// losesANewMember crashes a node in the step that has added it.
+func losesANewMember(s *screen) {
+	for _, place := range []string{"raft.go:226", "raft.go:303"} {
+		s.Do(labtest.Lines("cluster; run 30; add 4; run 5")...)
+		s.M.selectNode(4)
+		s.Enter(place)
+		s.Press("c")
+		s.showsCode("n4 has died before " + place)
+		for _, key := range strings.Fields("7 1 2 3 4 5 6 8 9 left right i esc . ( R") {
+			s.Press(key)
+			_ = s.M.View()
+		}
+		s.Enter("why 4")
 		s.M.overlay = nil
 	}
 }

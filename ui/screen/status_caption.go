@@ -113,7 +113,8 @@ func (labMode) tell(m *Model, _ int) {
 // story has ended, because the narrator then names that key itself.
 func adviseRestart(m *Model) string {
 	down, isClear := m.nodeToRestart()
-	hasJustCrashed := down != 0 && m.at > m.trace.oldest && m.trace.step(m.at-1).View.Node(down).Up
+	was := m.trace.step(max(m.at-1, m.trace.oldest)).View.Node(down) // nil if this step has added it
+	hasJustCrashed := down != 0 && (was == nil || was.Up)
 	if canRestart := isClear && !m.playing() && !m.Past(); !hasJustCrashed || !canRestart {
 		return ""
 	}
