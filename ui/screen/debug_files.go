@@ -35,12 +35,10 @@ func (m *Model) offerFiles(id view.NodeID) string {
 // sayLostPuts returns the sentence about the puts with a 204 that were lost after an earlier step, "" for none.
 func (m *Model) sayLostPuts(since int) string {
 	var lost []*view.Request
-	isLostAt := func(o *summary.Operation, step int) bool {
+	isLostAt := func(o summary.Operation, step int) bool {
 		return o.Asked <= step && m.summary.FateOfPut(&m.trace.step(step).View, o.Request).IsLost()
 	}
-	operations := m.summary.OperationsUpTo(m.at)
-	for i := range operations {
-		o := &operations[i]
+	for _, o := range m.summary.OperationsUpTo(m.at) {
 		isOpen := o.Committed == 0 && (o.Has204() || m.summary.HasLate204(o.Request, m.at))
 		if isOpen && isLostAt(o, m.at) && !isLostAt(o, since) {
 			lost = append(lost, o.Request)
