@@ -7,6 +7,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/caption/ticksummary"
 	"raftviz/ui/internal/scene"
 )
 
@@ -31,6 +32,9 @@ func TestAScreenIsTheSameWithoutItsCaches(t *testing.T) {
 					f.Page, f.Focus, f.Ring = v.page, frame.NoPane, v.ring
 					compareWithoutCaches(t, f)
 				}
+				f.Page, f.Ring, f.Tick = frame.ClusterPage, true, ticksummary.At(r.session.Lab().Kept(), f.At)
+				compareWithoutCaches(t, f)
+				f.Tick = nil
 			}
 		}
 		_ = r.session.Close()
