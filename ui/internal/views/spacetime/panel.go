@@ -162,9 +162,6 @@ type legendSign struct {
 // drawLegend draws the signs below a heading. They stand in columns if all of them fit in that way.
 func drawLegend(f *frame.Frame, c grid.Canvas, signs []legendSign) {
 	const columnWidth = len("* commit advances  ")
-	if c.H() == 0 {
-		return
-	}
 	body := paint.Heading(c, paint.CellOf(paint.Title, f.T("signs")))
 	columns := body.W() / columnWidth
 	if len(signs) > columns*body.H() {

@@ -151,3 +151,12 @@ func TestTheDotIsNeverBeforeTheLabelOfItsTerm(t *testing.T) {
 		}
 	}
 }
+
+func TestARowThatIsTooShortHasNoLine(t *testing.T) {
+	f := frametest.Of(t, frame.ClusterPage, "cluster", "run 5")
+	for width, isBlank := range map[int]bool{5: true, 6: false} {
+		if g := draw(f, width, 1); g.Canvas().IsBlank() != isBlank {
+			t.Errorf("%d columns have %q", width, g.Render(grid.Plain()))
+		}
+	}
+}
