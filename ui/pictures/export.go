@@ -171,12 +171,7 @@ func panesOf(whole *grid.Grid, l frame.Layout, withText bool) *grid.Grid {
 func closeFrames(c grid.Canvas, l *frame.Layout, top int) {
 	c.Sub(l.Header).Clear()
 	c.Sub(l.Panes[frame.TimelinePane]).Clear()
-	c.Restyle(func(s grid.Style) grid.Style {
-		if s == paint.LitFrame {
-			return paint.Frame
-		}
-		return s
-	})
+	c.Restyle(paint.Replacing(paint.LitFrame, paint.Frame))
 	var frames []grid.Rect
 	for _, p := range l.Panels() {
 		if p.Y -= top; p.Y >= 0 {

@@ -18,14 +18,14 @@ import (
 // Headless is a screen without a terminal. Its commands have ended when they return.
 type Headless struct{ *Model }
 
-// NewHeadless returns a screen of width by height cells for a Recording, or for a Mode with its Commands. Without either,
-// it has no cluster yet. Of the other options, it uses only Appearance. The caller must close it.
+// NewHeadless returns a screen of width by height cells for a Recording, a Session, or a Mode with its Commands. Without
+// these, it has no cluster yet. Of the other options, it uses only Appearance. The caller must close it.
 func NewHeadless(o Options, width, height int) (Headless, error) {
 	if width < frame.MinWidth || height < frame.MinHeight || width > maxWidth || height > maxHeight {
 		return Headless{}, say.Errorf("a screen of %dx%d is out of range; allowed are %dx%d to %dx%d",
 			width, height, frame.MinWidth, frame.MinHeight, maxWidth, maxHeight)
 	}
-	on := session.New("")
+	on := cmp.Or(o.Session, session.New(""))
 	on.Keep(session.ScriptSteps)
 	m := newModel(on, grid.Plain(), o.Commands...)
 	m.SwitchTo(cmp.Or[Mode](o.Mode, &narrator{}))

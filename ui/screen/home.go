@@ -49,14 +49,19 @@ func (s *stacked) AtHome() bool { return s.home != nil }
 func (m *Model) ShowAnswer(note string) { m.status = frame.Status{Note: note, Explains: m.AtHome()} }
 
 // refresh reads the files on which the content depends. The reader's progress changes while a lesson
-// covers the home screen. Reading the course takes longer than a frame, so it runs in the background.
+// covers the home screen. The picture and the course take longer than a frame, so they are made in the
+// background. The course comes second, because a page has one thread, and it would hold the picture back.
 func (h *home) refresh(m *Model) {
-	h.hidden = hidesHome(m.role)
+	h.hidden, h.lessons = hidesHome(m.role), ""
 	in, role, course, canPresent := m.Language, m.role, m.lessons, m.canPresent()
-	m.Async(func() tea.Msg {
+	readCourse := func() tea.Msg {
 		progress, _ := role.OpenProgress() // the menu of the lessons shows an error
 		lessons := course.Summary(in, progress, canPresent)
 		return func() { h.lessons = lessons }
+	}
+	m.Async(func() tea.Msg {
+		drawHomePictures(in.Code())
+		return func() { m.Async(readCourse) }
 	})
 }
 

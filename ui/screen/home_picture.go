@@ -3,6 +3,8 @@ package screen
 import (
 	"sync"
 
+	"raftviz/cluster"
+	"raftviz/cluster/session"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/scene"
@@ -12,7 +14,7 @@ import (
 // This file makes the picture of the home screen.
 
 // homeScript ends while the leader's two MsgApp with x=1 are in flight.
-var homeScript = []string{"cluster", "settle", "campaign 1", "run 1 settled", "tick 2 6", "tick 3 3", "put x 1", "stage 1 4"}
+var homeScript = []string{"settle", "campaign 1", "run 1 settled", "tick 2 6", "tick 3 3", "put x 1", "stage 1 4"}
 
 // homePictures has a *grid.Grid for each homePictureKey. All users of a class share them.
 var homePictures sync.Map
@@ -22,33 +24,36 @@ type homePictureKey struct {
 	signs    frame.Signs
 }
 
-// homePicture returns the end of homeScript in the user's language. It is nil if the screen has no room for it, or if the
-// script cannot run.
+// homePicture returns the end of homeScript in the user's language, nil if the screen has no room for it. An empty picture keeps
+// its place until drawHomePictures has run.
 func homePicture(m *Model) *grid.Grid {
 	if !scene.HasShowcase(m.width, m.height) {
 		return nil
 	}
-	key := homePictureKey{m.Language.Code(), m.charset}
-	picture, ok := homePictures.Load(key)
-	if !ok {
-		picture, _ = homePictures.LoadOrStore(key, drawHomePicture(lang.Of(key.language), key.signs))
+	if picture, ok := homePictures.Load(homePictureKey{m.Language.Code(), m.charset}); ok {
+		return picture.(*grid.Grid)
 	}
-	return picture.(*grid.Grid)
+	return new(grid.Grid)
 }
 
-func drawHomePicture(in lang.Language, signs frame.Signs) *grid.Grid {
-	o := Options{Commands: homeScript[:1], Appearance: Appearance{Language: in, StartsWithRing: true, NoNumbers: true, NoMotion: true}}
-	lab, err := NewHeadless(o, frame.FullWidth, frame.FullHeight)
+// drawHomePictures adds the missing pictures of a language. Its lab has no files, because the program can end meanwhile.
+func drawHomePictures(language string) {
+	if _, ok := homePictures.Load(homePictureKey{language, frame.Signs{ASCII: true}}); ok {
+		return
+	}
+	lab, err := cluster.NewInMemory(cluster.Defaults())
 	if err != nil {
-		return nil
+		return
 	}
-	defer lab.Close()
-	for _, line := range homeScript[1:] {
-		if lab.Do(line) != nil {
-			return nil
-		}
+	look := Appearance{Language: lang.Of(language), StartsWithRing: true, NoNumbers: true, NoMotion: true}
+	h, err := NewHeadless(Options{Session: session.With(lab), Commands: homeScript, Appearance: look}, frame.FullWidth, frame.FullHeight)
+	if err != nil {
+		return
 	}
-	f := lab.Frame()
-	f.Signs = signs
-	return scene.DrawShowcase(f)
+	defer h.Close()
+	for _, signs := range []frame.Signs{{}, {ASCII: true}} {
+		f := h.Frame()
+		f.Signs = signs
+		homePictures.Store(homePictureKey{language, signs}, scene.DrawShowcase(f))
+	}
 }
