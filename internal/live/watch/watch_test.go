@@ -20,10 +20,11 @@ import (
 
 func TestMain(m *testing.M) { labtest.MainWithSmallWAL(m) }
 
-// testTick makes elections short. With the race detector, which runs the short tests, a Ready can take as long as such a timeout.
+// testTick makes elections short. The race detector, which runs the short tests, makes a step over ten times slower. So their
+// tick is longer by as much: else the heartbeats alone overload a busy machine, and no leader lasts.
 func testTick() time.Duration {
 	if testing.Short() {
-		return 100 * time.Millisecond
+		return 400 * time.Millisecond
 	}
 	return 25 * time.Millisecond
 }
@@ -128,7 +129,7 @@ func (p *processes) lab(id int) *cluster.Live { return p.members[id-1].Lab() }
 // await waits until a condition holds. The test fails after a minute. what describes the condition.
 func (p *processes) await(what string, holds func() bool) {
 	p.Helper()
-	for deadline := time.Now().Add(time.Minute); !holds(); time.Sleep(testTick()) {
+	for deadline := time.Now().Add(time.Minute); !holds(); time.Sleep(25 * time.Millisecond) {
 		if time.Now().After(deadline) {
 			for i, m := range p.members {
 				if m == nil {
@@ -344,8 +345,10 @@ func TestWatchersReportNoFalseViolations(t *testing.T) {
 	}
 	awaitWrites := func(id view.NodeID) {
 		applied := func() uint64 { return p.lab(int(id)).View().Node(id).Applied }
-		goal := applied() + 60 // enough for a snapshot
-		p.await(fmt.Sprintf("%v has applied entry %d", id, goal), func() bool { return applied() >= goal })
+		first := applied()
+		for i := range uint64(60) { // enough for a snapshot; each entry has its own time limit, because a busy machine is slow
+			p.await(fmt.Sprintf("%v has applied entry %d", id, first+i+1), func() bool { return applied() > first+i })
+		}
 	}
 	random := rand.New(rand.NewPCG(1, 2))
 	for round := range labtest.Size(1, labtest.Rounds(3)) {
