@@ -20,28 +20,40 @@ import (
 )
 
 // pipeListener has connections in memory, so that a server can run in the virtual time of synctest.
-type pipeListener chan net.Conn
+type pipeListener struct {
+	connections chan net.Conn
+	closed      chan struct{}
+}
 
 func (l pipeListener) Addr() net.Addr { return &net.TCPAddr{} }
-func (l pipeListener) Close() error   { close(l); return nil }
+func (l pipeListener) Close() error   { close(l.closed); return nil }
 
 func (l pipeListener) Accept() (net.Conn, error) {
-	if c, ok := <-l; ok {
+	select {
+	case c := <-l.connections:
 		return c, nil
+	case <-l.closed:
+		return nil, net.ErrClosed
 	}
-	return nil, net.ErrClosed
+}
+
+// dial can run after Close, because a request does not wait for its dial if another connection becomes idle.
+func (l pipeListener) dial(context.Context, string, string) (net.Conn, error) {
+	client, server := net.Pipe()
+	select {
+	case l.connections <- server:
+		return client, nil
+	case <-l.closed:
+		return nil, net.ErrClosed
+	}
 }
 
 // start serves a handler like Ports, and returns its client. All URLs lead to the handler.
 func start(t *testing.T, errors *log.Logger, h http.HandlerFunc) *http.Client {
-	s, l := newServer(t.Context(), h, errors), make(pipeListener)
+	s, l := newServer(t.Context(), h, errors), pipeListener{make(chan net.Conn), make(chan struct{})}
 	go s.Serve(l)
 	t.Cleanup(func() { s.Close() })
-	return &http.Client{Transport: &http.Transport{DialContext: func(context.Context, string, string) (net.Conn, error) {
-		client, server := net.Pipe()
-		l <- server
-		return client, nil
-	}}}
+	return &http.Client{Transport: &http.Transport{DialContext: l.dial}}
 }
 
 func TestAPanicEndsOnlyItsRequest(t *testing.T) {
