@@ -18,8 +18,8 @@ import (
 // Headless is a screen without a terminal. Its commands have ended when they return.
 type Headless struct{ *Model }
 
-// NewHeadless returns a screen of width by height cells for a Recording, a Session, or a Mode with its Commands. Without
-// these, it has no cluster yet. Of the other options, it uses only Appearance. The caller must close it.
+// NewHeadless returns a screen of width by height cells. It shows o.Recording, or runs o.Commands in o.Mode on o.Session, which
+// is a new session by default. It also uses o.Appearance, and ignores the other options. The caller must close the screen.
 func NewHeadless(o Options, width, height int) (Headless, error) {
 	if width < frame.MinWidth || height < frame.MinHeight || width > maxWidth || height > maxHeight {
 		return Headless{}, say.Errorf("a screen of %dx%d is out of range; allowed are %dx%d to %dx%d",

@@ -49,8 +49,8 @@ func (s *stacked) AtHome() bool { return s.home != nil }
 func (m *Model) ShowAnswer(note string) { m.status = frame.Status{Note: note, Explains: m.AtHome()} }
 
 // refresh reads the files on which the content depends. The reader's progress changes while a lesson
-// covers the home screen. The picture and the course take longer than a frame, so they are made in the
-// background. The course comes second, because a page has one thread, and it would hold the picture back.
+// covers the home screen. Drawing the picture and reading the course take longer than a frame, so both run in the
+// background. They run in this order, because in a browser they share one thread, and the course takes seconds.
 func (h *home) refresh(m *Model) {
 	h.hidden, h.lessons = hidesHome(m.role), ""
 	in, role, course, canPresent := m.Language, m.role, m.lessons, m.canPresent()

@@ -24,8 +24,8 @@ type homePictureKey struct {
 	signs    frame.Signs
 }
 
-// homePicture returns the end of homeScript in the user's language, nil if the screen has no room for it. An empty picture keeps
-// its place until drawHomePictures has run.
+// homePicture returns the picture in the user's language, nil if the screen has no room for it. Until drawHomePictures has run,
+// it returns an empty grid, so that the menu does not move when the picture appears.
 func homePicture(m *Model) *grid.Grid {
 	if !scene.HasShowcase(m.width, m.height) {
 		return nil
@@ -36,7 +36,8 @@ func homePicture(m *Model) *grid.Grid {
 	return new(grid.Grid)
 }
 
-// drawHomePictures adds the missing pictures of a language. Its lab has no files, because the program can end meanwhile.
+// drawHomePictures runs homeScript, and caches its last frame in Unicode and in ASCII. The lab is in memory, so that no
+// temporary files stay if the user quits meanwhile.
 func drawHomePictures(language string) {
 	if _, ok := homePictures.Load(homePictureKey{language, frame.Signs{ASCII: true}}); ok {
 		return

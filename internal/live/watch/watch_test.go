@@ -20,8 +20,8 @@ import (
 
 func TestMain(m *testing.M) { labtest.MainWithSmallWAL(m) }
 
-// testTick makes elections short. The race detector, which runs the short tests, makes a step over ten times slower. So their
-// tick is longer by as much: else the heartbeats alone overload a busy machine, and no leader lasts.
+// testTick returns the interval of the ticks. It is short, so that elections are quick. With -short, which .ci/race sets, it is
+// longer: under the race detector on a busy machine, followers would time out before they get a heartbeat.
 func testTick() time.Duration {
 	if testing.Short() {
 		return 400 * time.Millisecond
