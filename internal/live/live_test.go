@@ -176,7 +176,9 @@ func (f *fixture) mustPut(via view.NodeID, key, value string) {
 			return
 		}
 		if n := v.Node(v.Leader()); n != nil {
-			f.do(fmt.Sprintf("until leader != %d || node(leader).term > %d || node(leader).kv[%q] == %q", n.ID, n.Term, key, value))
+			// On a busy machine, the client gives up before a slow put is applied. A line has no room for a large value.
+			applied := fmt.Sprintf("len(node(leader).kv[%q]) == %d && node(leader).kv[%[1]q] startsWith %.100[3]q", key, len(value), value)
+			f.do(fmt.Sprintf("until leader != %d || node(leader).term > %d || %s", n.ID, n.Term, applied))
 		}
 		f.do("until leader != 0", "resume")
 	}
@@ -340,7 +342,10 @@ func TestARestartFromTheSameDirectoryKeepsAcknowledgedPuts(t *testing.T) {
 func TestOldFilesAreRemoved(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	configure := func(c *Config) { c.DataDir, c.Settings.Snapshot, c.Settings.CatchUp = dir, 5, 2 }
+	configure := func(c *Config) {
+		c.DataDir, c.Settings.Snapshot, c.Settings.CatchUp = dir, 5, 2
+		c.Tick = 5 * testTick // a client waits for 50 ticks, and a large put is slow
+	}
 	f := startCluster(t, 1, configure)
 	f.do("until leader != 0", "resume")
 	for range 2 * (keptSegments + 1) {
