@@ -10,6 +10,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 	"raftviz/kv"
 )
@@ -148,7 +149,7 @@ func labPuts(b *testing.B, l *cluster.Lab, puts int) float64 {
 
 // newLab returns a lab with a leader and the snapshot interval of raftexample.
 func newLab(b testing.TB, versions ...view.RaftVersion) *cluster.Lab {
-	s := cluster.Defaults()
+	s := setting.Defaults()
 	s.Snapshot, s.CatchUp, s.Raft = 10_000, 10_000, versions
 	l, err := cluster.New(s, "")
 	if err != nil {
@@ -202,7 +203,7 @@ func (silent) Panicf(f string, v ...any) { panic(fmt.Sprintf(f, v...)) }
 // BenchmarkStart measures the start of a cluster, with files on disk, until it has a leader.
 func BenchmarkStart(b *testing.B) {
 	for b.Loop() {
-		l, err := cluster.New(cluster.Defaults(), "")
+		l, err := cluster.New(setting.Defaults(), "")
 		if err != nil {
 			b.Fatal(err)
 		}

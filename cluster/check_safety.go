@@ -5,11 +5,12 @@ import (
 
 	"raftviz/cluster/safety"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
 // newChecker returns the checker of safety for a cluster with these settings.
-func newChecker(s Settings) *safety.Checker {
+func newChecker(s setting.Settings) *safety.Checker {
 	return safety.New().WithLeaseReads(s.ReadOnly == "lease")
 }
 

@@ -4,11 +4,12 @@ import (
 	"errors"
 	"testing"
 
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
 func TestCheckRecordsEachViolationOnce(t *testing.T) {
-	l, err := New(Defaults(), "")
+	l, err := New(setting.Defaults(), "")
 	if err != nil {
 		t.Fatal(err)
 	}

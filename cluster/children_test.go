@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"raftviz/cluster"
+	"raftviz/cluster/setting"
 )
 
 func TestNodesRestartWhileChildProcessesStart(t *testing.T) {
@@ -22,7 +23,7 @@ func TestNodesRestartWhileChildProcessesStart(t *testing.T) {
 			}
 		}
 	})
-	l, err := cluster.New(cluster.Defaults(), "")
+	l, err := cluster.New(setting.Defaults(), "")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -5,12 +5,12 @@ import (
 	"slices"
 	"testing"
 
-	"raftviz/cluster/internal/setting"
+	"raftviz/cluster/setting"
 )
 
 // With the test of package raw, this shows that each field of raft.Config has a setting.
 func TestSettingsReachEveryFieldOfRaftsConfig(t *testing.T) {
-	l, err := New(Defaults(), "")
+	l, err := New(setting.Defaults(), "")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -21,7 +21,7 @@ func TestSettingsReachEveryFieldOfRaftsConfig(t *testing.T) {
 		if r.Raft == "" {
 			continue
 		}
-		known, l.settings = append(known, r.Raft), Settings{}
+		known, l.settings = append(known, r.Raft), setting.Settings{}
 		switch {
 		case r.Max > 0:
 			r.Set(&l.settings, r.Max)

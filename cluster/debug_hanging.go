@@ -9,23 +9,15 @@ import (
 	"raftviz/cluster/view"
 )
 
-// HangingRequest is an HTTP request that a user's program has not answered.
-type HangingRequest struct {
-	// Step is the one in which it was sent.
-	Step int
-	// Text names the request, and says where it waits.
-	Text *say.Text
-}
-
 // HangingRequests returns the requests without an answer after step number `at`, by node and then by age. It knows only those
 // of a program that records its lines. It is safe to call at any time.
-func (l *Lab) HangingRequests(at int) (all []HangingRequest) {
+func (l *Lab) HangingRequests(at int) (all []view.HangingRequest) {
 	if l.Lines(0) == nil {
 		return nil
 	}
 	for _, n := range l.Step(at).Nodes {
 		for _, h := range linelog.HangingAfter(l.Lines(n.ID), at) {
-			all = append(all, HangingRequest{h.Step, l.sayHanging(n.ID, h)})
+			all = append(all, view.HangingRequest{Step: h.Step, Text: l.sayHanging(n.ID, h)})
 		}
 	}
 	return all

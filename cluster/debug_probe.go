@@ -9,6 +9,7 @@ import (
 	"raftviz/cluster/debuggee/wire"
 	"raftviz/cluster/internal/agreement"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
@@ -159,7 +160,7 @@ func (l *processes) probeOnce(p probe) probeResult {
 }
 
 func (l *processes) runProbe(p probe) probeResult {
-	s := Defaults()
+	s := setting.Defaults()
 	s.Nodes = l.asked.Nodes
 	lab, err := NewOfProgram(s, l.lab.Program())
 	if err != nil {

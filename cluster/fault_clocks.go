@@ -3,8 +3,8 @@ package cluster
 import (
 	"cmp"
 
-	"raftviz/cluster/internal/setting"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 

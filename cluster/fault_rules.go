@@ -18,7 +18,7 @@ func (l *Lab) Violate(r rule.Rule, on view.NodeID) error {
 	if rule.Algorithm.Has(r) && (l.Live() != nil || l.settings.Async) {
 		return say.Errorf("violate: %v changes the algorithm; that needs a lab in virtual time without async=true", r)
 	}
-	if err := l.settings.checkRule(r); err != nil {
+	if err := checkRule(l.settings, r); err != nil {
 		return err
 	}
 	return l.changeBehaviour("violate", on, func(b *behaviour) { b.broken = b.broken.With(r) }, view.Event{Kind: view.RuleBroken, Node: on, Subject: r})
@@ -38,7 +38,7 @@ func (l *Lab) SetLoop(loop view.Loop, on view.NodeID) error { return l.setLoop(l
 func (l *Lab) SetLoopAsCode(loop view.Loop, on view.NodeID) error { return l.setLoop(loop, on, true) }
 
 func (l *Lab) setLoop(loop view.Loop, on view.NodeID, asCode bool) error {
-	if err := l.settings.checkOwnLoop(); err != nil {
+	if err := checkOwnLoop(l.settings); err != nil {
 		return err
 	}
 	e := view.LoopChangedEvent(on, loop == view.Loop{}, say.New("%s", loop.String()))
@@ -50,7 +50,7 @@ func (l *Lab) UseFiles(a userfile.Access) { l.files = a }
 
 // SetCode is SetLoop for a loop that a user has written in Go. load reads the file.
 func (l *Lab) SetCode(file string, on view.NodeID, load func(userfile.Access) (node.Code, error)) error {
-	if err := l.settings.checkOwnLoop(); err != nil {
+	if err := checkOwnLoop(l.settings); err != nil {
 		return err
 	}
 	p, err := load(l.files)

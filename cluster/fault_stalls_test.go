@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/internal/pin"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
@@ -85,7 +86,7 @@ func TestStalledNodeGetsItsReportsLater(t *testing.T) {
 }
 
 func TestTimePassesWhileAllNodesAreStalled(t *testing.T) {
-	l := withLeader(t, func(s *cluster.Settings) { s.Nodes = 1 })
+	l := withLeader(t, func(s *setting.Settings) { s.Nodes = 1 })
 	do(t, l.Stall(1, 20))
 	do(t, l.Until(func(v *view.View) (bool, error) { return v.Node(1).StalledTicks == 0, nil }, 50))
 	do(t, l.Put("x", "1", 0))

@@ -11,6 +11,7 @@ import (
 	"pgregory.net/rapid"
 
 	"raftviz/cluster/internal/pin"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
@@ -146,8 +147,8 @@ func describeReady(r *view.Ready) string {
 	return fmt.Sprint(r.Number, r.Soft, r.Hard, r.ReadStates, r.Entries, r.CommittedEntries, r.MustSync, r.Plan, r.Messages, r.Snapshot)
 }
 
-func randomSettings(t *rapid.T) Settings {
-	s := Defaults()
+func randomSettings(t *rapid.T) setting.Settings {
+	s := setting.Defaults()
 	s.Nodes = rapid.IntRange(1, 4).Draw(t, "nodes")
 	s.Seed = rapid.Uint64Range(0, 99).Draw(t, "seed")
 	s.Snapshot = rapid.Uint64Range(1, 9).Draw(t, "snapshot")

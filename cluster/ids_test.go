@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/disk"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
@@ -24,7 +25,7 @@ func newWithIDs(t *testing.T, dir string, members view.Names) *cluster.Lab {
 	if err != nil {
 		t.Fatal(err)
 	}
-	l, err := cluster.NewWithIDs(cluster.Defaults(), d, members)
+	l, err := cluster.NewWithIDs(setting.Defaults(), d, members)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -6,12 +6,13 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/labtest"
+	"raftviz/cluster/setting"
 )
 
 // usesFiles reports whether a new lab needs the directory for temporary files.
 func usesFiles(t *testing.T) bool {
 	t.Setenv("TMPDIR", filepath.Join(t.TempDir(), "missing"))
-	l, err := cluster.New(cluster.Defaults(), "")
+	l, err := cluster.New(setting.Defaults(), "")
 	if err == nil {
 		do(t, l.Close())
 	}

@@ -9,6 +9,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
@@ -64,7 +65,7 @@ func contentsOf(s *view.Step) (all []map[string]string) {
 // Other goroutines can read steps while the lab adds and drops some. For a dropped step they get
 // the oldest one that is kept.
 func TestStepsCanBeReadWhileTheLabDropsSome(t *testing.T) {
-	l, err := New(Defaults(), "")
+	l, err := New(setting.Defaults(), "")
 	if err != nil {
 		t.Fatal(err)
 	}

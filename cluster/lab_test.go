@@ -13,14 +13,15 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/labtest"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
 func TestMain(m *testing.M) { labtest.MainInMemory(m) }
 
-func start(t *testing.T, change func(*cluster.Settings)) *cluster.Lab {
+func start(t *testing.T, change func(*setting.Settings)) *cluster.Lab {
 	t.Helper()
-	s := cluster.Defaults()
+	s := setting.Defaults()
 	if change != nil {
 		change(&s)
 	}
@@ -37,7 +38,7 @@ func start(t *testing.T, change func(*cluster.Settings)) *cluster.Lab {
 }
 
 // withLeader returns a settled cluster with node 1 as the leader.
-func withLeader(t *testing.T, change func(*cluster.Settings)) *cluster.Lab {
+func withLeader(t *testing.T, change func(*setting.Settings)) *cluster.Lab {
 	t.Helper()
 	l := start(t, change)
 	do(t, l.Settle())
@@ -81,7 +82,7 @@ func TestACrashBeforeAnyStageLosesNothingAcknowledged(t *testing.T) {
 		for _, stage := range view.Stages() {
 			for _, power := range []bool{false, true} {
 				t.Run(fmt.Sprintf("%v at %v power=%v", id, stage, power), func(t *testing.T) {
-					l := withLeader(t, func(s *cluster.Settings) { s.Snapshot, s.CatchUp = 3, 1 })
+					l := withLeader(t, func(s *setting.Settings) { s.Snapshot, s.CatchUp = 3, 1 })
 					do(t, l.Put("before", "1", 0))
 					do(t, l.Settle())
 					if !happened(l, 0, "acknowledged") {
@@ -116,7 +117,7 @@ func TestACrashBeforeAnyStageLosesNothingAcknowledged(t *testing.T) {
 func TestALaggingFollowerIsCaughtUpBySnapshot(t *testing.T) {
 	for _, stage := range []view.Stage{view.NoStage, view.SaveSnapshot, view.SaveWAL, view.ApplySnapshot, view.AppendStorage} {
 		t.Run("crash at "+stage.String(), func(t *testing.T) {
-			l := withLeader(t, func(s *cluster.Settings) { s.Snapshot, s.CatchUp = 5, 2 })
+			l := withLeader(t, func(s *setting.Settings) { s.Snapshot, s.CatchUp = 5, 2 })
 			do(t, l.Crash(3, false))
 			for i := range 30 {
 				do(t, l.Put("x", fmt.Sprint(i), 0))
@@ -195,7 +196,7 @@ func TestTheOthersContinueAfterTheLeaderIsRemoved(t *testing.T) {
 }
 
 func TestAChangeThatLeavesNoVotersIsNotApplied(t *testing.T) {
-	l := withLeader(t, func(s *cluster.Settings) { s.Nodes = 1 })
+	l := withLeader(t, func(s *setting.Settings) { s.Nodes = 1 })
 	since := l.Len()
 	do(t, l.Remove(1))
 	do(t, l.Settle())
@@ -269,7 +270,7 @@ func TestTransferMovesLeadership(t *testing.T) {
 
 func TestCheckQuorumMakesALeaderStepDown(t *testing.T) {
 	for _, on := range []bool{false, true} {
-		l := withLeader(t, func(s *cluster.Settings) { s.CheckQuorum = on })
+		l := withLeader(t, func(s *setting.Settings) { s.CheckQuorum = on })
 		do(t, l.Isolate(1))
 		do(t, l.Run(25))
 		if leads := l.View().Node(1).Role == view.Leader; leads == on {
@@ -280,7 +281,7 @@ func TestCheckQuorumMakesALeaderStepDown(t *testing.T) {
 
 func TestPreVoteKeepsTheTermOfAnIsolatedNode(t *testing.T) {
 	for _, on := range []bool{false, true} {
-		l := withLeader(t, func(s *cluster.Settings) { s.PreVote = on })
+		l := withLeader(t, func(s *setting.Settings) { s.PreVote = on })
 		do(t, l.Isolate(3))
 		do(t, l.Run(60))
 		if grew := l.View().Node(3).Term > 2; grew == on {
@@ -291,7 +292,7 @@ func TestPreVoteKeepsTheTermOfAnIsolatedNode(t *testing.T) {
 
 func TestARestartedClusterHasItsData(t *testing.T) {
 	dir := t.TempDir() + "/data"
-	s := cluster.Defaults()
+	s := setting.Defaults()
 	s.Snapshot, s.CatchUp = 4, 1
 	for run := range 3 {
 		l, err := cluster.New(s, dir)
@@ -313,11 +314,11 @@ func TestARestartedClusterHasItsData(t *testing.T) {
 func TestAClusterThatNeverSavedBootstrapsAgain(t *testing.T) {
 	dir := t.TempDir() + "/data"
 	for range 2 {
-		l, err := cluster.New(cluster.Defaults(), dir)
+		l, err := cluster.New(setting.Defaults(), dir)
 		do(t, err)
 		do(t, l.Close())
 	}
-	l, err := cluster.New(cluster.Defaults(), dir)
+	l, err := cluster.New(setting.Defaults(), dir)
 	do(t, err)
 	do(t, l.Until(func(v *view.View) (bool, error) { return v.Leader() != 0, nil }, 100))
 	do(t, l.Close())
@@ -327,7 +328,7 @@ func TestAClusterThatNeverSavedBootstrapsAgain(t *testing.T) {
 // configuration the follower would apply some changes twice, and could end in a joint configuration
 // that no other node has.
 func TestACaughtUpFollowerHasTheLeadersJointConfiguration(t *testing.T) {
-	l := withLeader(t, func(s *cluster.Settings) { s.Snapshot, s.CatchUp = 1000, 0 })
+	l := withLeader(t, func(s *setting.Settings) { s.Snapshot, s.CatchUp = 1000, 0 })
 	do(t, l.Crash(3, false))
 	for range 2 {
 		do(t, l.Put("a", "1", 0))
@@ -352,7 +353,7 @@ func TestACaughtUpFollowerHasTheLeadersJointConfiguration(t *testing.T) {
 }
 
 func TestASnapshotCommandDoesNoHarmWhileANewerSnapshotIsPending(t *testing.T) {
-	l := withLeader(t, func(s *cluster.Settings) { s.Snapshot, s.CatchUp = 100, 0 })
+	l := withLeader(t, func(s *setting.Settings) { s.Snapshot, s.CatchUp = 100, 0 })
 	do(t, l.Isolate(3))
 	for range 2 {
 		do(t, l.Put("a", "1", 0))
@@ -379,7 +380,7 @@ func TestASnapshotCommandDoesNoHarmWhileANewerSnapshotIsPending(t *testing.T) {
 // request of the later run.
 func TestAnOldProposalDoesNotAcknowledgeANewRequest(t *testing.T) {
 	dir := t.TempDir() + "/data"
-	l, err := cluster.New(cluster.Defaults(), dir)
+	l, err := cluster.New(setting.Defaults(), dir)
 	do(t, err)
 	do(t, l.Settle())
 	do(t, l.Campaign(1))
@@ -389,7 +390,7 @@ func TestAnOldProposalDoesNotAcknowledgeANewRequest(t *testing.T) {
 	do(t, l.Ready(1))
 	do(t, l.Close())
 
-	l, err = cluster.New(cluster.Defaults(), dir)
+	l, err = cluster.New(setting.Defaults(), dir)
 	do(t, err)
 	defer l.Close()
 	do(t, l.Settle())
@@ -423,12 +424,12 @@ func TestANodeWithLostFilesDoesNotStartEmpty(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir() + "/data"
-			l, err := cluster.New(cluster.Defaults(), dir)
+			l, err := cluster.New(setting.Defaults(), dir)
 			do(t, err)
 			do(t, l.Settle())
 			do(t, l.Close())
 			lose(t, dir)
-			if _, err := cluster.New(cluster.Defaults(), dir); err == nil || !strings.Contains(err.Error(), "n2") {
+			if _, err := cluster.New(setting.Defaults(), dir); err == nil || !strings.Contains(err.Error(), "n2") {
 				t.Errorf("error is %v", err)
 			}
 		})
@@ -482,14 +483,14 @@ func TestTickAllFinishesTheCurrentRoundFirst(t *testing.T) {
 }
 
 func TestNodesThatAreNotLearnersAreVoters(t *testing.T) {
-	l := withLeader(t, func(s *cluster.Settings) { s.Index, s.Learners = 10, []view.NodeID{3} })
+	l := withLeader(t, func(s *setting.Settings) { s.Index, s.Learners = 10, []view.NodeID{3} })
 	if c := l.View().Node(1).Config; fmt.Sprint(c.Voters, c.Learners) != "[n1 n2] [n3]" {
 		t.Errorf("the configuration is %v", c)
 	}
 }
 
 func TestUpcomingSaysThatARemovedNodeStops(t *testing.T) {
-	l := withLeader(t, func(s *cluster.Settings) { s.Linger = 2 })
+	l := withLeader(t, func(s *setting.Settings) { s.Linger = 2 })
 	do(t, l.Remove(1))
 	next := ""
 	for l.View().Node(1).Up {
@@ -502,7 +503,7 @@ func TestUpcomingSaysThatARemovedNodeStops(t *testing.T) {
 }
 
 func TestTheClusterContinuesAfterItsOnlyNodeCrashed(t *testing.T) {
-	l := withLeader(t, func(s *cluster.Settings) { s.Nodes = 1 })
+	l := withLeader(t, func(s *setting.Settings) { s.Nodes = 1 })
 	do(t, l.Put("x", "1", 0))
 	do(t, l.CrashAt(1, view.Publish, false))
 	do(t, l.Run(20))
@@ -536,7 +537,7 @@ func TestErrorsSayWhatIsAllowed(t *testing.T) {
 		"link: loss=101% is out of range; 0%-100% is allowed":                                                                               l.SetLink(view.LinkRule{LossPercent: 101}),
 		"link: delay=3..2 is out of range; 0-1000 is allowed, the smaller one first":                                                        l.SetLink(view.LinkRule{MinDelay: 3, MaxDelay: 2}),
 		`change: no node is given; give +N, ~N or -N, or use "leave-joint"`:                                                                 l.Change(nil, 0),
-		"cluster: nodes=10 is out of range; 1-9 is allowed":                                                                                 cluster.Settings{Nodes: 10}.Validate(),
+		"cluster: nodes=10 is out of range; 1-9 is allowed":                                                                                 setting.Settings{Nodes: 10}.Validate(),
 		"cluster: voters= and learners= need index=: they are the configuration of a snapshot at that index":                                withVoters().Validate(),
 	} {
 		if err == nil || err.Error() != want {
@@ -545,8 +546,8 @@ func TestErrorsSayWhatIsAllowed(t *testing.T) {
 	}
 }
 
-func withVoters() cluster.Settings {
-	s := cluster.Defaults()
+func withVoters() setting.Settings {
+	s := setting.Defaults()
 	s.Voters = []view.NodeID{1}
 	return s
 }

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftviz/cluster"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
@@ -12,7 +12,7 @@ import (
 func TestAVoteThatTheLeaseForbidsIsAnEvent(t *testing.T) {
 	t.Parallel()
 	for _, preVote := range []bool{false, true} {
-		l := withLeader(t, func(s *cluster.Settings) { s.CheckQuorum, s.PreVote = true, preVote })
+		l := withLeader(t, func(s *setting.Settings) { s.CheckQuorum, s.PreVote = true, preVote })
 		do(t, l.Campaign(3))
 		do(t, l.Settle())
 		do(t, l.Transfer(2))
@@ -43,7 +43,7 @@ func TestAVoteThatTheLeaseForbidsIsAnEvent(t *testing.T) {
 
 func TestTheLeaseOfALeaderHasNoEnd(t *testing.T) {
 	t.Parallel()
-	l := withLeader(t, func(s *cluster.Settings) { s.CheckQuorum, s.PreVote = true, true })
+	l := withLeader(t, func(s *setting.Settings) { s.CheckQuorum, s.PreVote = true, true })
 	do(t, l.Campaign(3))
 	do(t, l.Settle())
 	for id, want := range map[view.NodeID]string{1: "it leads, and CheckQuorum is on", 2: "the leader's lease ends in 10 ticks"} {

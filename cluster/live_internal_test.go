@@ -11,6 +11,7 @@ import (
 	"raftviz/cluster/disk"
 	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/labtest"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 	"raftviz/kv"
 )
@@ -39,7 +40,7 @@ func startLiveIn(t *testing.T, dir string, nodes int, local func(view.NodeID) bo
 		t.Fatal(err)
 	}
 	w := &testLive{T: t}
-	s := Defaults()
+	s := setting.Defaults()
 	s.Nodes = nodes
 	w.Live, err = NewLive(s, d, &Outside{
 		Local: local,

@@ -11,6 +11,7 @@ import (
 	"raftviz/cluster/internal/pending"
 	"raftviz/cluster/internal/steplog"
 	"raftviz/cluster/labtest"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
@@ -37,7 +38,7 @@ func TestLargeValuesAreLimitedInStepsAndLogs(t *testing.T) {
 	w.elect()
 	w.Keep(10_000)
 	value := strings.Repeat("x", 1<<20)
-	for range 2*LiveLogBytes/len(value) + 2 {
+	for range 2*setting.LiveLogBytes/len(value) + 2 {
 		if err := w.Offer(2, "x", value); err != nil {
 			t.Fatal(err)
 		}
@@ -51,8 +52,8 @@ func TestLargeValuesAreLimitedInStepsAndLogs(t *testing.T) {
 		for _, e := range n.Log.Slice(n.Log.First(), int(n.Log.Last()-n.Log.Compacted)) {
 			got += len(e.Data)
 		}
-		if got < LiveLogBytes/2 || got > 2*LiveLogBytes {
-			t.Errorf("the log of %v has %d bytes, want %d..%d", n.ID, got, LiveLogBytes/2, 2*LiveLogBytes)
+		if got < setting.LiveLogBytes/2 || got > 2*setting.LiveLogBytes {
+			t.Errorf("the log of %v has %d bytes, want %d..%d", n.ID, got, setting.LiveLogBytes/2, 2*setting.LiveLogBytes)
 		}
 	}
 	w.do(w.Check)

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"raftviz/cluster/internal/setting"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 

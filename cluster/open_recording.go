@@ -6,6 +6,7 @@ import (
 	"raftviz/cluster/internal/steplog"
 	"raftviz/cluster/network"
 	"raftviz/cluster/safety"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 	"raftviz/kv"
 )
@@ -19,7 +20,7 @@ type Recording struct{ *Lab }
 // NewRecording returns a recording without steps. The caller must add at least one step before the recording is shown.
 func NewRecording(names view.Names) *Recording {
 	l := &Lab{
-		settings: Defaults(), named: names, net: network.New(0, 0), empty: kv.NewState(nil),
+		settings: setting.Defaults(), named: names, net: network.New(0, 0), empty: kv.NewState(nil),
 		recorder: steplog.New(safety.New(), nil),
 	}
 	l.mode = recorded{virtualTime{lab: l}}

@@ -8,13 +8,14 @@ import (
 	"raftviz/cluster/internal/raftcalls"
 	"raftviz/cluster/internal/steplog"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 	"raftviz/kv"
 )
 
 // EtcdSettings returns the settings of etcd 3.5 for a cluster. A tick is 100 ms there.
-func EtcdSettings() Settings {
-	s := Defaults()
+func EtcdSettings() setting.Settings {
+	s := setting.Defaults()
 	s.PreVote, s.CheckQuorum = true, true
 	s.Snapshot, s.CatchUp = 100_000, 5_000
 	s.Inflight, s.Uncommitted, s.Linger = 512, 0, 10
@@ -28,10 +29,10 @@ func EtcdSettings() Settings {
 // In step 0, each member has applied all entries that it knew to be committed. Members whose process had ended are
 // down. A member that led is elected again, if its files allow it. If copies are outdated, the other members have a
 // leader, and the outdated members are down.
-func Restore(s Settings, copies []Copy) (*Lab, error) { return restoreTraced(s, copies, nil) }
+func Restore(s setting.Settings, copies []Copy) (*Lab, error) { return restoreTraced(s, copies, nil) }
 
 // restoreTraced is Restore for a lab that fills a trace, nil for none.
-func restoreTraced(s Settings, copies []Copy, t *raftcalls.Trace) (*Lab, error) {
+func restoreTraced(s setting.Settings, copies []Copy, t *raftcalls.Trace) (*Lab, error) {
 	d, err := disk.Open("", disk.Contents{Nodes: len(copies)})
 	if err != nil {
 		return nil, err
@@ -169,7 +170,7 @@ func (l fromCopies) restoreOutdated() error {
 // beginHere makes the current state of the cluster step 0.
 func (l fromCopies) beginHere() error {
 	restarted := l.lab.recorder.Calls.Restarted()
-	l.lab.recorder = steplog.New(newChecker(l.lab.settings), l.lab.settings.timing())
+	l.lab.recorder = steplog.New(newChecker(l.lab.settings), l.lab.settings.Timing())
 	l.lab.recorder.Calls = restarted
 	l.lab.tick, l.lab.round, l.lab.lastMessage, l.lab.resumed = 0, 0, 0, false
 	var newest *Copy // the one that knows the highest committed index

@@ -12,6 +12,7 @@ import (
 	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/rule"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
@@ -66,7 +67,7 @@ func (c purgeCase) run(t *testing.T, steps int, purges bool) (r restarted, segme
 			do(t, err)
 		}
 	}
-	s := cluster.Defaults()
+	s := setting.Defaults()
 	s.Snapshot, s.CatchUp, s.Raft, s.Async = 9, 1, view.Versions{c.raft}, c.async
 	l, err := cluster.New(s, "")
 	do(t, err)

@@ -6,6 +6,7 @@ import (
 
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
@@ -196,7 +197,7 @@ func (l *Lab) tickThreads(m *member, stallHasEnded bool) {
 }
 
 // checkStage returns an error if the nodes never run a stage.
-func (s Settings) checkStage(command string, stage view.Stage) error {
+func checkStage(s setting.Settings, command string, stage view.Stage) error {
 	switch {
 	case s.Async && stage == view.Advance:
 		return say.Errorf("%s: with AsyncStorageWrites there is no stage advance; the threads end with send-responses and report-applied", command)
@@ -207,7 +208,7 @@ func (s Settings) checkStage(command string, stage view.Stage) error {
 }
 
 // checkRule returns an error if the nodes cannot break a rule.
-func (s Settings) checkRule(r rule.Rule) error {
+func checkRule(s setting.Settings, r rule.Rule) error {
 	switch {
 	case r.Applies(s.Async):
 		return nil
@@ -218,7 +219,7 @@ func (s Settings) checkRule(r rule.Rule) error {
 }
 
 // checkOwnLoop returns an error if the nodes cannot run a loop of the user.
-func (s Settings) checkOwnLoop() error {
+func checkOwnLoop(s setting.Settings) error {
 	if s.Async {
 		return say.Errorf("loop: with async=true a node has three lanes and no single loop; \"violate\" changes the order of their stages")
 	}

@@ -9,6 +9,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/disk"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
@@ -16,7 +17,7 @@ import (
 // the restart and reports that. The next restart repairs nothing.
 func TestANodeStartsFromATornWAL(t *testing.T) {
 	dir := t.TempDir()
-	l, err := cluster.New(cluster.Defaults(), dir)
+	l, err := cluster.New(setting.Defaults(), dir)
 	do(t, err)
 	do(t, l.Settle())
 	do(t, l.Campaign(1))
@@ -37,7 +38,7 @@ func TestANodeStartsFromATornWAL(t *testing.T) {
 	}
 	do(t, l.Settle())
 	do(t, l.Close())
-	l, err = cluster.New(cluster.Defaults(), dir)
+	l, err = cluster.New(setting.Defaults(), dir)
 	do(t, err)
 	defer l.Close()
 	if got := started(l); strings.Contains(got, "torn") {
@@ -53,7 +54,7 @@ func TestAPartlyCreatedClusterStarts(t *testing.T) {
 	f, err := d.Create(1)
 	do(t, err)
 	do(t, errors.Join(f.Crash(false), d.Close(), os.MkdirAll(filepath.Join(dir, "n2", "wal.tmp"), 0o700)))
-	l, err := cluster.New(cluster.Defaults(), dir)
+	l, err := cluster.New(setting.Defaults(), dir)
 	do(t, err)
 	defer l.Close()
 	do(t, l.Settle())

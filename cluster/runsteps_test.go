@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"raftviz/cluster"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
@@ -73,7 +74,7 @@ func TestACommandWithoutStepsHasNoNumber(t *testing.T) {
 
 // If no further step is possible, until does not move the clock.
 func TestUntilEndsIfNoStepIsPossible(t *testing.T) {
-	l := start(t, func(s *cluster.Settings) { s.Nodes = 1 })
+	l := start(t, func(s *setting.Settings) { s.Nodes = 1 })
 	do(t, l.Settle())
 	do(t, l.CrashAt(1, view.SaveWAL, false))
 	var timeout *cluster.Timeout

@@ -3,8 +3,8 @@ package cluster_test
 import (
 	"testing"
 
-	"raftviz/cluster"
 	"raftviz/cluster/internal/pin"
+	"raftviz/cluster/setting"
 )
 
 // An isolated leader saves two entries, and another leader overwrites them. Until the new entries
@@ -42,7 +42,7 @@ func TestOverwrittenEntriesDoNotCountAsSaved(t *testing.T) {
 }
 
 func TestAReceivedSnapshotDoesNotCountAsSaved(t *testing.T) {
-	l := withLeader(t, func(s *cluster.Settings) { s.CatchUp = 0 })
+	l := withLeader(t, func(s *setting.Settings) { s.CatchUp = 0 })
 	do(t, l.Isolate(1))
 	do(t, l.Put("x", "lost", 1))
 	do(t, l.Put("y", "lost", 1))

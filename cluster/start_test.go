@@ -11,13 +11,14 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/rule"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
 // withSnapshot returns a lab whose n3 is down, and has a snapshot and entries after it. dir has its files.
 func withSnapshot(t *testing.T, broken ...rule.Rule) (l *cluster.Lab, dir string) {
 	t.Helper()
-	s := cluster.Defaults()
+	s := setting.Defaults()
 	s.Snapshot, s.CatchUp = 3, 1
 	dir = t.TempDir()
 	l, err := cluster.New(s, dir)

@@ -9,8 +9,8 @@ import (
 	"raftviz/cluster/explain/readycause"
 	"raftviz/cluster/explain/why"
 	"raftviz/cluster/explain/whycause"
-	"raftviz/cluster/internal/setting"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 

@@ -6,8 +6,8 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/setting"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 

@@ -4,8 +4,8 @@ import (
 	"strconv"
 
 	"raftviz/cluster/internal/pin"
-	"raftviz/cluster/internal/setting"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 

@@ -9,8 +9,8 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 
 	"raftviz/cluster"
-	"raftviz/cluster/internal/setting"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"raftviz/cluster/internal/setting"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 

@@ -8,6 +8,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
@@ -17,7 +18,7 @@ func TestMain(m *testing.M) { labtest.MainInMemory(m) }
 // down, and n4 is a learner.
 func lab(t *testing.T) *cluster.Lab {
 	t.Helper()
-	l, err := cluster.New(cluster.Defaults(), "")
+	l, err := cluster.New(setting.Defaults(), "")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,14 +9,13 @@ import (
 	"strings"
 	"testing"
 
-	"raftviz/cluster"
-	"raftviz/cluster/internal/setting"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
 func TestEverySettingIsComplete(t *testing.T) {
-	for field := range reflect.TypeFor[cluster.Settings]().Fields() {
+	for field := range reflect.TypeFor[setting.Settings]().Fields() {
 		hasRow := slices.ContainsFunc(setting.Rows, func(r *setting.Row) bool { return r.Field == field.Name })
 		if !hasRow && field.Name != "NoStrictCheck" && field.Name != "HasThresholds" { // no argument names these
 			t.Errorf("Settings.%s needs a row in cluster/internal/setting/rows.go", field.Name)
@@ -38,7 +37,7 @@ func TestEverySettingIsComplete(t *testing.T) {
 
 func TestASavedClusterHasOnlyTheReleasedSettings(t *testing.T) {
 	const want = "cluster nodes=3 seed=1 election=10 heartbeat=1 prevote=false checkquorum=false snapshot=20 catchup=5 delay=0 msgsize=1048576"
-	if got := Setup(cluster.Defaults()).Full(); got != want {
+	if got := Setup(setting.Defaults()).Full(); got != want {
 		t.Errorf("a default has changed, or a new setting has no Usage:\n got %s\nwant %s", got, want)
 	}
 }
@@ -55,7 +54,7 @@ func TestHelpParserAndValidateFollowTheRangeOfASetting(t *testing.T) {
 			if _, err := Parse(fmt.Sprintf("cluster %s=%d", r.Key, value)); (err == nil) != allowed {
 				t.Errorf("%s=%d: the parser returns %v", r.Key, value, err)
 			}
-			s := cluster.Defaults()
+			s := setting.Defaults()
 			s.Raft, s.Election = view.Versions{r.Since}, setting.MaxTicks
 			r.Set(&s, value)
 			isLeftOut := value == 0 && r.Default == nil

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"raftviz/cluster"
-	"raftviz/cluster/internal/setting"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
@@ -62,7 +62,7 @@ func VariationOf(a Args) Variation { return cmp.Or(a[changesUsage], a[seedsUsage
 func (v Variation) Seeds() int { return cmp.Or(v.seeds, defaultSeeds) }
 
 // Apply returns the settings with the changes. It is an error if they do not fit together.
-func (v Variation) Apply(s cluster.Settings) (cluster.Settings, error) {
+func (v Variation) Apply(s setting.Settings) (setting.Settings, error) {
 	values, err := Find("cluster").parse(v.Changes, nil, false)
 	if err != nil {
 		return s, err

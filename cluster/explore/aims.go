@@ -6,7 +6,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/explore/internal/engine"
-	"raftviz/cluster/internal/setting"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
-	"raftviz/cluster"
 	"raftviz/cluster/explore/internal/engine"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
@@ -34,7 +34,7 @@ func (j *violationJudge) checkRecovery() (*Finding, error) {
 	r := recovery{violationJudge: j}
 	faults := len(j.Lines)
 	// The timeouts of a search are short, so they would leave too few ticks for the delays that are still in flight.
-	limit := j.patience * max(j.Lab.Settings().Election, cluster.Defaults().Election)
+	limit := j.patience * max(j.Lab.Settings().Election, setting.Defaults().Election)
 	r.mendLinks()
 	for ; r.waited < limit; r.waited++ {
 		r.restartNodes()

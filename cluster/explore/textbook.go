@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/explore/internal/engine"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
@@ -122,7 +122,7 @@ func Textbook(ctx context.Context, o Options, accepts func(*Story) bool) (*Findi
 
 func (o *Options) textbookScripts() (all [][]string) {
 	sizes := []int{o.Nodes}
-	for _, nodes := range []int{cluster.Defaults().Nodes, 1} {
+	for _, nodes := range []int{setting.Defaults().Nodes, 1} {
 		if o.FewerNodes && nodes != o.Nodes {
 			sizes = append(sizes, nodes)
 		}

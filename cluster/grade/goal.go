@@ -14,10 +14,10 @@ import (
 	"strconv"
 	"strings"
 
-	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
+	"raftviz/cluster/setting"
 )
 
 // Goal is what the scripts of students must reach.
@@ -57,7 +57,7 @@ func Open(path string) (*Goal, error) {
 			return nil, &script.Error{Name: name, Line: l.Number, Err: err}
 		}
 	}
-	g := &Goal{name: name, cluster: command.Setup(cluster.Defaults())}
+	g := &Goal{name: name, cluster: command.Setup(setting.Defaults())}
 	lines := s.Lines
 	if len(lines) > 0 && lines[0].Command.StartsCluster() {
 		g.cluster, lines = lines[0].Command, lines[1:]

@@ -171,3 +171,10 @@ func (k *Kept) Walk(from int, f func(step int, events []view.Event) bool) {
 		}
 	}
 }
+
+// Steps are the steps of a branch, up to the number Last.
+type Steps struct {
+	Branch string
+	Kept   *Kept
+	Last   int
+}

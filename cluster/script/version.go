@@ -5,9 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"raftviz/cluster"
 	"raftviz/cluster/command"
-	"raftviz/cluster/internal/setting"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
@@ -19,7 +18,7 @@ func (s *Script) UseRaft(versions view.Versions) {
 		return
 	}
 	if !s.Lines[first].Command.StartsCluster() {
-		s.Lines = slices.Insert(s.Lines, first, Line{Command: command.Setup(cluster.Defaults())})
+		s.Lines = slices.Insert(s.Lines, first, Line{Command: command.Setup(setting.Defaults())})
 	}
 	settings := command.Settings(s.Lines[first].Command.Args)
 	if len(settings.Raft) == 0 || s.scenario != nil {

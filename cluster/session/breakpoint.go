@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftviz/cluster"
+	"raftviz/cluster/breakpoint"
 	"raftviz/cluster/command"
 	"raftviz/cluster/condition"
 	"raftviz/cluster/explain/readycause"
@@ -20,16 +21,16 @@ func (b *Break) Error() string { return b.String() }
 
 // breakpoints has the breakpoints of a session, in the order of their numbers.
 type breakpoints struct {
-	set []*breakpoint
+	set []*numberedTrigger
 	// last is the number of the newest breakpoint, which may be cleared.
 	last int
 }
 
-// breakpoint is a breakpoint or a watch.
-type breakpoint struct {
+// numberedTrigger is a breakpoint or a watch.
+type numberedTrigger struct {
 	number int
 	trigger
-	description Breakpoint
+	description breakpoint.Breakpoint
 	// last is what the trigger has read at the last step.
 	last reading
 }
@@ -64,7 +65,7 @@ func (ps *breakpoints) hitBackwards(lab *cluster.Lab, step int) error {
 }
 
 // stopAt says why the breakpoint stops at a step, nil if it does not.
-func (p *breakpoint) stopAt(s *view.Step, before, after reading) *say.Text {
+func (p *numberedTrigger) stopAt(s *view.Step, before, after reading) *say.Text {
 	reason := p.reason(before, after)
 	if errors.Is(after.err, condition.ErrLimit) {
 		reason = say.New("%s", after.err)
@@ -83,9 +84,9 @@ type stopTexts struct {
 }
 
 // add adds the text of a breakpoint, unless it is nil.
-func (st *stopTexts) add(p *breakpoint, text *say.Text) {
+func (st *stopTexts) add(p *numberedTrigger, text *say.Text) {
 	if text != nil {
-		namesPlace := p.description.Point != nil || p.description.variable != nil
+		namesPlace := p.description.Point != nil || p.description.Variable != nil
 		st.texts, st.lacksCause = append(st.texts, text), st.lacksCause || !namesPlace
 	}
 }
@@ -185,7 +186,7 @@ func (s *Session) addBreakpoint(t trigger) (say.Sayer, error) {
 		}
 	}
 	ps.last++
-	p := &breakpoint{number: ps.last, trigger: t, description: describeBreakpoint(ps.last, t)}
+	p := &numberedTrigger{number: ps.last, trigger: t, description: describeBreakpoint(ps.last, t)}
 	ps.set = append(ps.set, p)
 	return s.formatBreakpoint(p), nil
 }
@@ -206,7 +207,7 @@ func checkKnown(b *branch, t trigger) error {
 }
 
 // formatBreakpoint returns the line of a breakpoint, with the value of a watch at the shown step.
-func (s *Session) formatBreakpoint(p *breakpoint) say.Sayer {
+func (s *Session) formatBreakpoint(p *numberedTrigger) say.Sayer {
 	if s.current == nil {
 		return say.Line("%s %d: %s", p.noun(), p.number, p.String())
 	}
@@ -228,7 +229,7 @@ func (s *Session) listBreakpoints(command.Args) (say.Sayer, error) {
 // clearBreakpoints runs the command "clear".
 func (s *Session) clearBreakpoints(a command.Args) (say.Sayer, error) {
 	ps, number := &s.breakpoints, a.Int("NUMBER")
-	kept := slices.DeleteFunc(slices.Clone(ps.set), func(p *breakpoint) bool { return number == 0 || p.number == number })
+	kept := slices.DeleteFunc(slices.Clone(ps.set), func(p *numberedTrigger) bool { return number == 0 || p.number == number })
 	if number != 0 && len(kept) == len(ps.set) {
 		return nil, say.Errorf("clear: there is no breakpoint %d; %s", number, ps.numbers())
 	}
@@ -240,6 +241,6 @@ func (ps *breakpoints) numbers() *say.Text {
 	if len(ps.set) == 0 {
 		return say.New("none is set")
 	}
-	numbers := say.Each(ps.set, func(p *breakpoint) int { return p.number })
+	numbers := say.Each(ps.set, func(p *numberedTrigger) int { return p.number })
 	return say.New("breakpoints are %s", say.Join(numbers, ", "))
 }

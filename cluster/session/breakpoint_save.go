@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftviz/cluster/breakpoint"
 	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 )
@@ -25,14 +26,14 @@ var breakpointLine = regexp.MustCompile(`(?m)^[ \t]*#[ \t\x{a0}]*(breakpoint|wat
 const maxRestored = 100
 
 // describe returns the breakpoints for a file.
-func (ps *breakpoints) describe() []Breakpoint {
-	return say.Each(ps.set, func(p *breakpoint) Breakpoint { return p.description })
+func (ps *breakpoints) describe() []breakpoint.Breakpoint {
+	return say.Each(ps.set, func(p *numberedTrigger) breakpoint.Breakpoint { return p.description })
 }
 
 // WithBreakpoints adds breakpoints to the text of Session.Saved. The checksums stay valid, and stay the last line.
-func WithBreakpoints(saved string, breakpoints []Breakpoint) string {
+func WithBreakpoints(saved string, breakpoints []breakpoint.Breakpoint) string {
 	commands, end, missing := cutEnd(saved)
-	commands += strings.Join(say.Each(breakpoints, Breakpoint.Comment), "")
+	commands += strings.Join(say.Each(breakpoints, commentOf), "")
 	if missing != nil {
 		return commands
 	}
@@ -54,10 +55,10 @@ func findBreakpoints(text string) [][]string {
 	return append(found, savedBreakpoint.FindAllStringSubmatch(below, -1)...)
 }
 
-// Comment returns the line that keeps the breakpoint in a saved session.
-func (b Breakpoint) Comment() string {
+// commentOf returns the line that keeps the breakpoint in a saved session.
+func commentOf(b breakpoint.Breakpoint) string {
 	quoted := strings.ReplaceAll(strconv.Quote(b.Text), endMark, `\x23`+endMark[1:])
-	return fmt.Sprintf("# %s: %s\n", string(b.noun), quoted)
+	return fmt.Sprintf("# %s: %s\n", string(b.Command), quoted)
 }
 
 // RestoreBreakpoints adds the breakpoints in the text of a saved session, after its replay. It returns a note
@@ -88,7 +89,7 @@ func (s *Session) restoreBreakpoint(name, argument string) error {
 	if unquoted, err := strconv.Unquote(argument); err == nil {
 		argument = unquoted
 	}
-	if slices.ContainsFunc(s.breakpoints.set, func(p *breakpoint) bool { return string(p.noun()) == name && p.String() == argument }) {
+	if slices.ContainsFunc(s.breakpoints.set, func(p *numberedTrigger) bool { return string(p.noun()) == name && p.String() == argument }) {
 		return nil
 	}
 	var parser command.Parser

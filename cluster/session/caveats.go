@@ -7,12 +7,13 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
 // addCaveats says what can make the totals of other runs misleading. These runs have the given settings. Each rule
 // names only its first action.
-func (e *experiment) addCaveats(l *say.Lines, settings cluster.Settings) {
+func (e *experiment) addCaveats(l *say.Lines, settings setting.Settings) {
 	if e.ofLesson {
 		l.Linef("the commands are those of the lesson, which can favour one outcome")
 	}

@@ -7,6 +7,7 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/command/show"
 	"raftviz/cluster/explain/seeds"
+	"raftviz/cluster/history"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -33,14 +34,14 @@ func (s *Session) diff(a command.Args) (say.Sayer, error) {
 }
 
 // compareTotals returns the table with the totals of two runs.
-func compareTotals(a, b Steps) say.Sayer {
+func compareTotals(a, b history.Steps) say.Sayer {
 	var l say.Lines
 	left, right := seeds.TotalsOf(a.Kept, a.Last), seeds.TotalsOf(b.Kept, b.Last)
 	if left[seeds.EndsLeaderless]+right[seeds.EndsLeaderless] > 0 {
 		l.Linef("≥ means at least: that run ends without a leader")
 	}
 	l.Append(seeds.Compare(a.Branch, left, b.Branch, right))
-	for _, run := range []Steps{a, b} {
+	for _, run := range []history.Steps{a, b} {
 		if oldest := run.Kept.Oldest(); oldest > 0 {
 			l.Linef("the totals of %s begin at step %d; older steps are no longer kept", run.Branch, oldest)
 		}

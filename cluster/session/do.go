@@ -11,6 +11,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/userfile"
 )
 
@@ -107,7 +108,7 @@ func (s *Session) runCommand(c command.Command, options []Option) (output say.Sa
 		}
 		return output, err
 	case s.current == nil && !c.Spec.NeedsNoCluster:
-		if _, err := s.start(cluster.Defaults()); err != nil {
+		if _, err := s.start(setting.Defaults()); err != nil {
 			return nil, err
 		}
 	}
@@ -226,7 +227,7 @@ var ownCommands = map[string]func(*Session, command.Args) (output say.Sayer, err
 
 // start starts a cluster on a new branch. The first branch is called main, and its files are in
 // dataDir. For later ones the output says which step is shown.
-func (s *Session) start(settings cluster.Settings) (output say.Sayer, err error) {
+func (s *Session) start(settings setting.Settings) (output say.Sayer, err error) {
 	name, dir := "main", s.dataDir
 	if len(s.branches) > 0 {
 		name, dir = s.fresh(fmt.Sprintf("seed-%d", settings.Seed)), ""

@@ -11,6 +11,7 @@ import (
 	"raftviz/cluster/disk"
 	"raftviz/cluster/record"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
@@ -22,7 +23,7 @@ func realMembers(t *testing.T) *Session {
 	if err != nil {
 		t.Fatal(err)
 	}
-	lab, err := cluster.NewWithIDs(cluster.Defaults(), d, view.Names{
+	lab, err := cluster.NewWithIDs(setting.Defaults(), d, view.Names{
 		0x4fa144323b14869d: "gamma", 0x8e9e05c52164694d: "alpha", 0xf05ee5a8bd3d4d2e: "beta",
 	})
 	if err != nil {

@@ -1,10 +1,10 @@
 package session
 
 import (
-	"path/filepath"
 	"slices"
 
 	"raftviz/cluster"
+	"raftviz/cluster/breakpoint"
 	"raftviz/cluster/command"
 	"raftviz/cluster/debuggee"
 	"raftviz/cluster/debuggee/linelog"
@@ -17,18 +17,10 @@ import (
 // This file has the breakpoints at the lines that a program records, and the watches of its variables. A step cannot end at
 // such a line, so they stop after the step that has run it.
 
-func siteOf(s *linelog.Site) stoppoint.Site {
-	site := stoppoint.Site{File: filepath.Base(s.File), Line: s.Line}
-	if s.IsEntry {
-		site.Function = s.Function
-	}
-	return site
-}
-
 func factsOfProgram(p *debuggee.Program) stoppoint.Cluster {
 	facts := stoppoint.Cluster{IsProgram: true, File: p.File, Lines: p.Stops}
 	for _, s := range linelog.Listed(p.Lines) {
-		facts.Sites = append(facts.Sites, siteOf(s))
+		facts.Sites = append(facts.Sites, breakpoint.SiteOf(s))
 	}
 	return facts
 }
@@ -37,7 +29,7 @@ func factsOfProgram(p *debuggee.Program) stoppoint.Cluster {
 func hitsAtLines(lab *cluster.Lab, s *view.Step, p *stoppoint.Point) (hits []stoppoint.Hit) {
 	for _, n := range s.Nodes {
 		lines := linesIn(lab, n.ID, s.Step)
-		i := slices.IndexFunc(lines, func(l *linelog.Line) bool { return p.IsAtSite(n.ID, siteOf(l.Site)) })
+		i := slices.IndexFunc(lines, func(l *linelog.Line) bool { return p.IsAtSite(n.ID, breakpoint.SiteOf(l.Site)) })
 		switch {
 		case i < 0:
 		case lines[i].IsEntry:
@@ -53,7 +45,7 @@ func hitsAtLines(lab *cluster.Lab, s *view.Step, p *stoppoint.Point) (hits []sto
 func (ps *breakpoints) hitAtLines(lab *cluster.Lab, step int) error {
 	s, st := lab.Step(step), stopTexts{}
 	for _, p := range ps.set {
-		if d := p.description; d.variable != nil || d.Point != nil && d.Point.IsRecorded() {
+		if d := p.description; d.Variable != nil || d.Point != nil && d.Point.IsRecorded() {
 			st.add(p, p.stopAt(s, reading{}, p.read(lab, s)))
 		}
 	}
@@ -72,11 +64,9 @@ type onVariable struct{ *stoppoint.Variable }
 
 func (onVariable) noun() say.Word { return say.Word("watch") }
 
-func (t onVariable) watches(id view.NodeID) bool { return t.Node == 0 || t.Node == id }
-
 func (t onVariable) read(lab *cluster.Lab, s *view.Step) (r reading) {
 	for _, n := range s.Nodes {
-		if log := lab.Lines(n.ID); log != nil && t.watches(n.ID) {
+		if log := lab.Lines(n.ID); log != nil && t.IsOf(n.ID) {
 			if text := t.sayChange(n.ID, log, s.Step); text != nil {
 				r.hits = append(r.hits, stoppoint.Hit{Text: text})
 			}
@@ -118,21 +108,20 @@ func (s *Session) watchVariable(v *stoppoint.Variable) (say.Sayer, error) {
 	return s.addBreakpoint(onVariable{v})
 }
 
-// StopsAt reports whether b stops at a line that a node of a program has run: it names the line or its function, or it watches a
-// variable that the line changes. It is false for a statement of the Ready case, because b stops in the step before that.
-func (b Breakpoint) StopsAt(id view.NodeID, l *linelog.Line) bool {
-	if b.variable != nil {
-		return onVariable{b.variable}.watches(id) && linelog.ChangeBy(l, b.variable.Name) != nil
-	}
-	return b.Point != nil && b.Point.IsAtSite(id, siteOf(l.Site))
+// watchedVariable is the watch of a variable in the processes of a lab.
+type watchedVariable struct {
+	onVariable
+	lab *cluster.Lab
 }
 
-// valueOfVariable returns the values of a watched variable on the nodes after a step: "n1 4, n2 5".
-func (b Breakpoint) valueOfVariable(s *view.Step) say.Sayer {
+func (w watchedVariable) HasChanged(_, s *view.Step) bool { return w.read(w.lab, s).hits != nil }
+
+// Value returns the values on the nodes after a step: "n1 4, n2 5".
+func (w watchedVariable) Value(s *view.Step) say.Sayer {
 	var values []*say.Text
 	for _, n := range s.Nodes {
-		if log := b.lab.Lines(n.ID); log != nil && (onVariable{b.variable}).watches(n.ID) {
-			if found := linelog.Named(b.variable.Name, log.Variables(s.Step)); len(found) > 0 {
+		if log := w.lab.Lines(n.ID); log != nil && w.IsOf(n.ID) {
+			if found := linelog.Named(w.Name, log.Variables(s.Step)); len(found) > 0 {
 				values = append(values, say.New("%v %s", n.ID, say.Cut(linetext.Value(found[0]), maxShown)))
 			}
 		}

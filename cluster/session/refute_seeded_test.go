@@ -10,8 +10,8 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/command/testdata/draw"
 	"raftviz/cluster/condition"
-	"raftviz/cluster/internal/setting"
 	"raftviz/cluster/labtest"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 

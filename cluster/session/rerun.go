@@ -9,6 +9,7 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/history"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
@@ -16,17 +17,12 @@ import (
 type Rerun struct {
 	say.Lines
 	// Runs are the old run and the new one.
-	Runs [2]Steps
+	Runs [2]history.Steps
 }
 
-// Steps are the steps of a branch, up to the number Last.
-type Steps struct {
-	Branch string
-	Kept   *history.Kept
-	Last   int
+func (b *branch) stepsUpTo(last int) history.Steps {
+	return history.Steps{Branch: b.name, Kept: b.lab.Kept(), Last: last}
 }
-
-func (b *branch) stepsUpTo(last int) Steps { return Steps{b.name, b.lab.Kept(), last} }
 
 // rerun runs the command "rerun". After an error the session is unchanged.
 func (s *Session) rerun(a command.Args) (say.Sayer, error) {
@@ -46,7 +42,7 @@ func (s *Session) rerun(a command.Args) (say.Sayer, error) {
 		return nil, say.Errorf("%s: %w", "rerun", err)
 	}
 	s.add(b)
-	out := &Rerun{Runs: [2]Steps{from.stepsUpTo(from.endOfRun()), b.stepsUpTo(b.newest())}}
+	out := &Rerun{Runs: [2]history.Steps{from.stepsUpTo(from.endOfRun()), b.stepsUpTo(b.newest())}}
 	if end.text != nil {
 		out.Paragraph(end.text)
 	}
@@ -72,7 +68,7 @@ func (out *Rerun) compareSafety(runs ...*branch) {
 }
 
 // vary returns the settings for another run of the branch. The error begins with name.
-func (b *branch) vary(name string, v command.Variation) (cluster.Settings, error) {
+func (b *branch) vary(name string, v command.Variation) (setting.Settings, error) {
 	settings, err := v.Apply(b.lab.Settings())
 	if b.lab.Copied() {
 		err = say.Errorf("%s: a lab from data directories has only its own settings", name)

@@ -13,6 +13,7 @@ import (
 	"raftviz/cluster/disk"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/userfile"
 )
 
@@ -226,7 +227,7 @@ func (s *Session) runText(b *branch, path, text string) (compared *say.Text, err
 
 // runLines gives b a new cluster, and runs the lines of a stored script on it.
 func (s *Session) runLines(b *branch, stored *Stored, lines []script.Line) error {
-	settings := cluster.Defaults()
+	settings := setting.Defaults()
 	// The commands before cluster only print a text, such as help.
 	if i := slices.IndexFunc(lines, func(l script.Line) bool { return l.Command.StartsCluster() }); i >= 0 {
 		lines, settings = lines[i+1:], command.Settings(lines[i].Command.Args)

@@ -8,10 +8,10 @@ import (
 	"strings"
 	"testing"
 
-	"raftviz/cluster"
 	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 )
 
 func guestAfter(t *testing.T, script string) *Session {
@@ -27,7 +27,7 @@ func guestAfter(t *testing.T, script string) *Session {
 
 // describeWork returns the branches with their scripts and checksums, and the breakpoints.
 func describeWork(s *Session) string {
-	text := fmt.Sprintln(s.Branches(), say.Each(s.breakpoints.describe(), Breakpoint.Comment))
+	text := fmt.Sprintln(s.Branches(), say.Each(s.breakpoints.describe(), commentOf))
 	for _, b := range s.branches {
 		text += fmt.Sprintln(b.file("save"))
 	}
@@ -165,7 +165,7 @@ func TestReleasedShelfKeepsItsKeys(t *testing.T) {
 	}
 	want := shelvedBranch{
 		blank: branch{name: "a", number: 2, fork: 3, shown: 4, automatic: true, ofLesson: true}, parentName: "b", awaitsRules: true,
-		settings: cluster.Defaults(), given: []string{"given 1 log=1"}, total: 7, newerThan: pin.Release10,
+		settings: setting.Defaults(), given: []string{"given 1 log=1"}, total: 7, newerThan: pin.Release10,
 		commands: []shelvedCommand{{"run 1", pin.Pin{Steps: 6, ByKey: true}, 5, violating, true}},
 	}
 	if !reflect.DeepEqual(shelf.branches[0], want) || shelf.breakpoints[0] != [2]string{"watch", "leader"} {

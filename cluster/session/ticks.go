@@ -7,8 +7,8 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/condition"
-	"raftviz/cluster/internal/setting"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 

@@ -15,9 +15,9 @@ import (
 	"github.com/schollz/progressbar/v3"
 	"github.com/spf13/cobra"
 
-	"raftviz/cluster"
 	"raftviz/cluster/explore/programsearch"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/ui/config"
 	"raftviz/ui/lang"
 )
@@ -291,7 +291,7 @@ func (p *programExploration) again(seed uint64) string {
 			words = append(words, flag, fmt.Sprint(value))
 		}
 	}
-	add(p.Nodes != cluster.Defaults().Nodes, "--nodes", p.Nodes)
+	add(p.Nodes != setting.Defaults().Nodes, "--nodes", p.Nodes)
 	add(p.Steps != defaultRunSteps, "--steps", p.Steps)
 	add(p.Faults != programsearch.Faults, "--faults", p.Faults)
 	for _, request := range p.ownRequests {

@@ -11,9 +11,9 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/ui/lang"
 	"raftviz/walkthrough"
 )
@@ -193,7 +193,7 @@ func rootFlagHint(root *cobra.Command, word string) say.Sayer {
 	if hint := meantUse(root, strings.TrimSuffix(word, "-mode")); hint != nil {
 		return hint
 	}
-	for _, p := range command.Setup(cluster.Defaults()).Spec.Params {
+	for _, p := range command.Setup(setting.Defaults()).Spec.Params {
 		if strings.HasPrefix(strings.ReplaceAll(word, "-", ""), p.Key) {
 			return say.New("start raftviz, and type :%s there; raftviz run FILE runs such commands from a script", "cluster "+p.Key+"=…")
 		}

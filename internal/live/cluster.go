@@ -12,6 +12,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/disk"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
@@ -19,7 +20,7 @@ import (
 type Config struct {
 	// Settings are the settings of the cluster: see Defaults. Settings.Nodes must be the number
 	// of Peers.
-	Settings cluster.Settings
+	Settings setting.Settings
 	// Peers are the URLs of the members' peer ports. Peers[i] belongs to member i+1.
 	Peers []string
 	// Node is the member that runs in this process, 0 for all of them.
@@ -63,8 +64,8 @@ const SegmentBytes = 8 << 20
 const keptSegments = 5
 
 // Defaults returns raftexample's settings with a random seed.
-func Defaults(nodes int) cluster.Settings {
-	s := cluster.Defaults()
+func Defaults(nodes int) setting.Settings {
+	s := setting.Defaults()
 	s.Nodes, s.Seed = nodes, rand.Uint64N(1_000_000)
 	s.Snapshot, s.CatchUp, s.Linger = snapshotEntries, catchUpEntries, lingerTicks
 	return s

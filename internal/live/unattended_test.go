@@ -6,6 +6,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
@@ -27,7 +28,7 @@ func TestAnUnattendedClusterContinuesAfterAViolation(t *testing.T) {
 		applies := func(index uint64) view.Event {
 			return view.Event{Kind: view.Applied, Node: 1, Index: index, Subject: &raftpb.Entry{Term: 1, Index: index}}
 		}
-		lab, err := cluster.New(cluster.Defaults(), "")
+		lab, err := cluster.New(setting.Defaults(), "")
 		if err != nil {
 			t.Fatal(err)
 		}

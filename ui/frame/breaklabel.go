@@ -1,8 +1,8 @@
 package frame
 
 import (
+	"raftviz/cluster/breakpoint"
 	"raftviz/cluster/say"
-	"raftviz/cluster/session"
 	"raftviz/ui/grid"
 )
 
@@ -13,17 +13,17 @@ const BreakSign = "◉"
 
 // BreakLabel returns a breakpoint, or a watch with its value at the shown step, in at most width columns. A long
 // expression leaves the value half of them.
-func BreakLabel(f *Frame, b session.Breakpoint, width int) string {
+func BreakLabel(f *Frame, b breakpoint.Breakpoint, width int) string {
 	text, value := say.OneLine(b.Text), ""
-	if v := b.Value(f.Step(f.At)); v != nil {
-		value = " = " + f.Say(v)
+	if b.Watch != nil {
+		value = " = " + f.Say(b.Watch.Value(f.Step(f.At)))
 	}
 	return grid.Clip(grid.Clip(text, max(width-grid.Width(value), width/2))+value, width)
 }
 
 // BreakLabelEnd is BreakLabel for a watch with little room. It keeps the end of the expression, which names the field.
-func BreakLabelEnd(f *Frame, b session.Breakpoint, width int) string {
-	value := grid.Clip(" = "+f.Say(b.Value(f.Step(f.At))), width*2/3)
+func BreakLabelEnd(f *Frame, b breakpoint.Breakpoint, width int) string {
+	value := grid.Clip(" = "+f.Say(b.Watch.Value(f.Step(f.At))), width*2/3)
 	text, room := []rune(say.OneLine(b.Text)), width-grid.Width(value)
 	if grid.Width(string(text)) <= room {
 		return string(text) + value

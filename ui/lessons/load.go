@@ -3,11 +3,11 @@ package lessons
 import (
 	"slices"
 
-	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
+	"raftviz/cluster/setting"
 	"raftviz/ui/lessons/lessonstate"
 	"raftviz/ui/screen"
 	"raftviz/walkthrough"
@@ -110,7 +110,7 @@ func (g Guest) loadAsLab(s *Stored, shelf *session.Shelf) (loaded Loaded) {
 		before = s.Walk.GuessOutline(0)
 	}
 	edit, all := lessonstate.Compare(before, nil), shelf.Branches()
-	loaded.noteHidden(shelf.RestartLesson(cluster.Defaults(), func(b session.Branch) bool {
+	loaded.noteHidden(shelf.RestartLesson(setting.Defaults(), func(b session.Branch) bool {
 		return hasUnknownPast(b, all) || s.Walk.HasSolution(b, all, edit, nil)
 	}))
 	return loaded

@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"strings"
 
+	"raftviz/cluster/breakpoint"
 	"raftviz/cluster/command"
 	"raftviz/cluster/debuggee/linelog"
-	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/pane/linewalk"
@@ -24,7 +24,7 @@ type lineStop struct {
 }
 
 // breakpointAt returns the first breakpoint or watch that stops at a line, nil for none.
-func (s *shown) breakpointAt(id view.NodeID, line *linelog.Line) *session.Breakpoint {
+func (s *shown) breakpointAt(id view.NodeID, line *linelog.Line) *breakpoint.Breakpoint {
 	for i, b := range s.state.Breakpoints {
 		if b.StopsAt(id, line) {
 			return &s.state.Breakpoints[i]
@@ -54,7 +54,7 @@ func (v *viewer) stopsOfStep() (before, after []lineStop) {
 
 // breakpointAfterStep returns the breakpoint at the statement that the loop of a node runs after the shown step, nil for none. The
 // session has stopped for it already, but a walk in this step has not come there yet.
-func (s *shown) breakpointAfterStep(id view.NodeID) *session.Breakpoint {
+func (s *shown) breakpointAfterStep(id view.NodeID) *breakpoint.Breakpoint {
 	rd := s.view().Node(id).Ready
 	for i, b := range s.state.Breakpoints {
 		if rd != nil && b.Point != nil && b.Point.IsAtLine(id, filepath.Base(rd.Code.File), rd.Code.Next()) {
@@ -65,7 +65,7 @@ func (s *shown) breakpointAfterStep(id view.NodeID) *session.Breakpoint {
 }
 
 // nameStop returns the sentence about a breakpoint at the line of the walk, "" for nil.
-func (m *Model) nameStop(b *session.Breakpoint) string {
+func (m *Model) nameStop(b *breakpoint.Breakpoint) string {
 	switch {
 	case b == nil:
 		return ""

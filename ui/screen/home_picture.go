@@ -5,6 +5,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/session"
+	"raftviz/cluster/setting"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/scene"
@@ -42,7 +43,7 @@ func drawHomePictures(language string) {
 	if _, ok := homePictures.Load(homePictureKey{language, frame.Signs{ASCII: true}}); ok {
 		return
 	}
-	lab, err := cluster.NewInMemory(cluster.Defaults())
+	lab, err := cluster.NewInMemory(setting.Defaults())
 	if err != nil {
 		return
 	}

@@ -13,6 +13,7 @@ import (
 	"raftviz/cluster/disk"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/screen/screentest"
@@ -25,7 +26,7 @@ func openMembers(t *testing.T, w, h int, members view.Names, lines ...string) *s
 	if err != nil {
 		t.Fatal(err)
 	}
-	lab, err := cluster.NewWithIDs(cluster.Defaults(), d, members)
+	lab, err := cluster.NewWithIDs(setting.Defaults(), d, members)
 	if err != nil {
 		t.Fatal(err)
 	}

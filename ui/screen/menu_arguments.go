@@ -5,9 +5,9 @@ import (
 	"strconv"
 	"strings"
 
-	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 	"raftviz/ui/internal/pane/offer"
 	"raftviz/ui/screen/keyaction"
@@ -22,7 +22,7 @@ var tickCounts = []string{"1", "2", "3", "5", "10", "20", "30", "50", "100"}
 var clockSpeeds = []string{"50%", "25%", "10%", "0%", "100%", "200%", "500%"}
 
 // timeouts returns election timeouts from raft's whole range, Election..2*Election-1.
-func timeouts(s cluster.Settings) (all []string) {
+func timeouts(s setting.Settings) (all []string) {
 	count := min(s.Election, maxTimeouts)
 	for i := range count {
 		all = append(all, strconv.Itoa(s.Election+i*(s.Election-1)/max(count-1, 1)))
@@ -34,7 +34,7 @@ func timeouts(s cluster.Settings) (all []string) {
 const maxTimeouts = 10
 
 // crashStages returns the names of the stages that a node runs for a Ready.
-func crashStages(s cluster.Settings) []string {
+func crashStages(s setting.Settings) []string {
 	stages := view.Stages()
 	if s.Async {
 		stages = append(slices.DeleteFunc(stages, func(s view.Stage) bool { return s == view.Advance }), view.SendResponses, view.ReportApplied)

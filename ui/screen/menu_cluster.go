@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/rule"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
@@ -79,8 +79,8 @@ func branchItems(m *Model) []Item {
 
 // freshItems returns the menu of new clusters. They have the settings s, with
 // at most one change. Each starts on a new branch, so that the current cluster stays.
-func freshItems(m *Model, s cluster.Settings) []Item {
-	with := func(change func(*cluster.Settings)) string {
+func freshItems(m *Model, s setting.Settings) []Item {
+	with := func(change func(*setting.Settings)) string {
 		other := s
 		change(&other)
 		return command.Setup(other).String()
@@ -90,13 +90,13 @@ func freshItems(m *Model, s cluster.Settings) []Item {
 		vote = m.T("without PreVote and CheckQuorum")
 	}
 	items := []Item{
-		{Key: "s", Does: m.T("with the next seed"), Line: with(func(o *cluster.Settings) { o.Seed++ })},
+		{Key: "s", Does: m.T("with the next seed"), Line: with(func(o *setting.Settings) { o.Seed++ })},
 		{Key: "a", Does: m.T("with these settings"), Line: command.Setup(s).String()},
 		// A command leaves out the default seed, so the user can add another one at its end.
-		{Key: "o", Does: m.T("with another seed"), Line: with(func(o *cluster.Settings) { o.Seed = cluster.Defaults().Seed }) + " seed=", Complete: true},
+		{Key: "o", Does: m.T("with another seed"), Line: with(func(o *setting.Settings) { o.Seed = setting.Defaults().Seed }) + " seed=", Complete: true},
 	}
 	if !m.runsProgram() { // a program has its own raft.Config
-		items = append(items, Item{Key: "v", Does: vote, Line: with(func(o *cluster.Settings) {
+		items = append(items, Item{Key: "v", Does: vote, Line: with(func(o *setting.Settings) {
 			o.PreVote = !(s.PreVote && s.CheckQuorum)
 			setCheckQuorum(o, o.PreVote)
 		})})
@@ -107,19 +107,19 @@ func freshItems(m *Model, s cluster.Settings) []Item {
 			continue
 		}
 		does := m.Plural(n, "with 1 node", "with %d nodes")
-		items = append(items, Item{Key: fmt.Sprint(n), Does: does, Line: with(func(o *cluster.Settings) { o.Nodes = n })})
+		items = append(items, Item{Key: fmt.Sprint(n), Does: does, Line: with(func(o *setting.Settings) { o.Nodes = n })})
 	}
 	return items
 }
 
 // versionItems returns the new clusters with another version or mode of raft. with is as in freshItems.
-func versionItems(m *Model, s cluster.Settings, with func(change func(*cluster.Settings)) string) (items []Item) {
+func versionItems(m *Model, s setting.Settings, with func(change func(*setting.Settings)) string) (items []Item) {
 	add := func(key, does string, version view.RaftVersion, async bool) {
 		other := s
 		other.Raft, other.Async = view.Versions{version}, async
 		isCurrent := s.Async == async && s.Raft.Of(1) == version && len(s.Raft) <= 1
 		if !isCurrent && other.Validate() == nil {
-			items = append(items, Item{Key: key, Does: does, Line: with(func(o *cluster.Settings) { *o = other })})
+			items = append(items, Item{Key: key, Does: does, Line: with(func(o *setting.Settings) { *o = other })})
 		}
 	}
 	add("e", m.F("with raft %s", view.Raft35.String()), view.Raft35, false)

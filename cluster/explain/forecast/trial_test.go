@@ -13,6 +13,7 @@ import (
 	"raftviz/cluster/explain/whycause"
 	"raftviz/cluster/internal/casetest"
 	"raftviz/cluster/labtest"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
@@ -85,7 +86,7 @@ func do(lab *cluster.Lab, line string) error {
 
 func TestATrialThatFailsChangesNoAnswer(t *testing.T) {
 	t.Parallel()
-	lab, err := cluster.NewInMemory(cluster.Defaults())
+	lab, err := cluster.NewInMemory(setting.Defaults())
 	if err != nil {
 		t.Fatal(err)
 	}

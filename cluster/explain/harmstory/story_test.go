@@ -10,6 +10,7 @@ import (
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
@@ -22,7 +23,7 @@ const (
 
 // runOf runs commands until one has a harm.
 func runOf(t *testing.T, nodes int, commands string) (r Run) {
-	settings := cluster.Defaults()
+	settings := setting.Defaults()
 	settings.Nodes, settings.CatchUp = nodes, 0
 	lab, err := cluster.NewInMemory(settings)
 	if err != nil {

@@ -5,10 +5,10 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster"
 	"raftviz/cluster/nodefacts"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
@@ -117,12 +117,12 @@ func (q *question) laterReady() {
 }
 
 // committedLimit returns the setting that limits the committed entries of a Ready, and whether it is below the default.
-func (q *question) committedLimit() (setting string, isLimited bool) {
-	setting = "msgsize"
+func (q *question) committedLimit() (key string, isLimited bool) {
+	key = "msgsize"
 	if q.s.CommittedSize > 0 {
-		setting = "committedsize"
+		key = "committedsize"
 	}
-	return setting, nodefacts.TimingOf(q.v).CommittedBytes < cluster.Defaults().MessageSize
+	return key, nodefacts.TimingOf(q.v).CommittedBytes < setting.Defaults().MessageSize
 }
 
 // wasReturned reports whether raft has returned the entry in a Ready before the one that waits.

@@ -5,11 +5,11 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster"
 	"raftviz/cluster/explain/whycause"
 	"raftviz/cluster/history"
 	"raftviz/cluster/nodefacts"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
@@ -22,7 +22,7 @@ const leadingRefusals = 2
 // Election describes the last election that began up to step `at`: which node started it and why,
 // who voted for the node and who refused, and who won. A request for pre-votes starts an election
 // too. It also says why the elections since the previous win have failed.
-func Election(h *history.Kept, at int, s cluster.Settings) say.Sayer {
+func Election(h *history.Kept, at int, s setting.Settings) say.Sayer {
 	q := &election{question: newQuestion(h, at, s)}
 	if !nodefacts.IsExplainable(q.v) {
 		return q.onlyObserved(q.observedElection)

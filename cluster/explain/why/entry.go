@@ -5,11 +5,11 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster"
 	"raftviz/cluster/explain/whycause"
 	"raftviz/cluster/history"
 	"raftviz/cluster/nodefacts"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
@@ -25,7 +25,7 @@ func Entry(v *view.View, id view.NodeID, index uint64) say.Sayer {
 
 // EntryAt says whether the entry at an index of node id's log is committed and applied after step `at`, and why. The step
 // must have the node. index can be any number.
-func EntryAt(h *history.Kept, at int, s cluster.Settings, id view.NodeID, index uint64) say.Sayer {
+func EntryAt(h *history.Kept, at int, s setting.Settings, id view.NodeID, index uint64) say.Sayer {
 	q := newQuestion(h, at, s)
 	q.n, q.index = q.v.Node(id), index
 	if !nodefacts.IsExplainable(q.v) {

@@ -5,19 +5,19 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster"
 	"raftviz/cluster/explain/readycause"
 	"raftviz/cluster/explain/whycause"
 	"raftviz/cluster/history"
 	"raftviz/cluster/nodefacts"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
 // Node says what node id is doing after step `at`, and what it waits for. The node may also be one
 // that was never started.
-func Node(h *history.Kept, at int, s cluster.Settings, id view.NodeID) say.Sayer {
+func Node(h *history.Kept, at int, s setting.Settings, id view.NodeID) say.Sayer {
 	q := newQuestion(h, at, s)
 	q.n = q.v.Node(id)
 	if q.n != nil && !nodefacts.IsExplainable(q.v) {

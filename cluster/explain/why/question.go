@@ -12,10 +12,10 @@
 package why
 
 import (
-	"raftviz/cluster"
 	"raftviz/cluster/explain/whycause"
 	"raftviz/cluster/history"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
@@ -41,10 +41,10 @@ type question struct {
 	// questions of Entry.
 	h  *history.Kept
 	at int
-	s  cluster.Settings
+	s  setting.Settings
 }
 
-func newQuestion(h *history.Kept, at int, s cluster.Settings) *question {
+func newQuestion(h *history.Kept, at int, s setting.Settings) *question {
 	v := &h.Step(at).View
 	return &question{v: v, leader: v.Node(v.Leader()), h: h, at: at, s: s}
 }

@@ -7,11 +7,11 @@ import (
 	"strings"
 	"sync"
 
-	"raftviz/cluster"
 	"raftviz/cluster/explain/harmstory"
 	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/internal/random"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
@@ -213,7 +213,7 @@ func (b *Bug) addDoubt(step int) {
 // script returns the commands of a finding, with the check that fails. A script starts the usual cluster by itself.
 func (f *finding) script() []string {
 	lines := slices.Clone(f.Lines)
-	if len(f.lab.Step(0).Nodes) == cluster.Defaults().Nodes {
+	if len(f.lab.Step(0).Nodes) == setting.Defaults().Nodes {
 		lines = lines[1:]
 	}
 	if f.check != "" {

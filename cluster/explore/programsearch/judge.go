@@ -11,6 +11,7 @@ import (
 	"raftviz/cluster/debuggee"
 	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
@@ -48,7 +49,7 @@ type harmJudge struct {
 }
 
 func (c criteria) newJudge() *harmJudge {
-	newLab := func(s cluster.Settings) (*cluster.Lab, error) { return cluster.NewOfProgram(s, c.program) }
+	newLab := func(s setting.Settings) (*cluster.Lab, error) { return cluster.NewOfProgram(s, c.program) }
 	return &harmJudge{Player: engine.Player{NewLab: newLab}, criteria: c}
 }
 

@@ -12,6 +12,7 @@ import (
 	"raftviz/cluster/debuggee"
 	"raftviz/cluster/explore"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 )
 
 // searched is a search of a fake.
@@ -62,7 +63,7 @@ func (s searched) search(t *testing.T, count int) (bugs []*Bug, err error) {
 
 // runScript runs lines without a judge, and returns the first error.
 func runScript(p *debuggee.Program, lines []string) (*cluster.Lab, error) {
-	lab := must(cluster.NewOfProgram(cluster.Defaults(), p))
+	lab := must(cluster.NewOfProgram(setting.Defaults(), p))
 	defer lab.Close()
 	for _, line := range lines {
 		if _, err := must(command.Parse(line)).Do(lab); err != nil {

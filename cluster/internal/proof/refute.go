@@ -7,16 +7,16 @@ import (
 	"github.com/expr-lang/expr/parser"
 
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
 // Refute proves that a condition never holds, or never before another one. It returns the reason, nil if it has no proof.
-// before can be "". settings is the lab's *cluster.Settings. It can prove that a node is not the next leader, and that an
-// entry is not overwritten.
+// before can be "". It can prove that a node is not the next leader, and that an entry is not overwritten.
 //
 // The caller must know that the cluster has always followed the Raft paper: no node has broken a rule or lost its disk, and
 // no ID was used twice.
-func Refute(v *view.View, settings any, wanted, before string) *say.Text {
+func Refute(v *view.View, settings *setting.Settings, wanted, before string) *say.Text {
 	goal, err := parser.Parse(wanted)
 	f, sources := futureOf(v)
 	if err != nil || f == nil {

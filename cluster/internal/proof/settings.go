@@ -3,7 +3,7 @@ package proof
 import (
 	"reflect"
 
-	"raftviz/cluster/internal/setting"
+	"raftviz/cluster/setting"
 )
 
 // scope is a set of kinds of proof.
@@ -33,8 +33,8 @@ var coveredSettings = map[string]scope{
 	"index": aboutLeader,
 }
 
-// scopeOf returns the proofs that hold with a *cluster.Settings.
-func scopeOf(settings any) scope {
+// scopeOf returns the proofs that hold with the settings.
+func scopeOf(settings *setting.Settings) scope {
 	allowed := aboutBoth
 	for _, row := range setting.Rows {
 		if !hasDefault(row, settings) {
@@ -44,7 +44,7 @@ func scopeOf(settings any) scope {
 	return allowed
 }
 
-func hasDefault(row *setting.Row, settings any) bool {
+func hasDefault(row *setting.Row, settings *setting.Settings) bool {
 	value := row.In(settings)
 	if row.Default == nil {
 		return value.IsZero()

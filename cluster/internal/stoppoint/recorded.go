@@ -114,6 +114,9 @@ type Variable struct {
 	hasKeyword bool
 }
 
+// IsOf reports whether the variable is meant on a node.
+func (v *Variable) IsOf(id view.NodeID) bool { return v.Node == 0 || v.Node == id }
+
 // String returns the variable as ParseVariable reads it.
 func (v *Variable) String() string {
 	text := v.Name

@@ -14,6 +14,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/endpoint"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
@@ -76,7 +77,7 @@ func FuzzHandler(f *testing.F) {
 	f.Add("GET", "/_raftviz/%65vents?from=-1", "", "")
 	f.Add("OPTIONS", "*", "", "")
 	f.Add("CONNECT", "host:1", "", "")
-	lab, err := cluster.New(cluster.Defaults(), "")
+	lab, err := cluster.New(setting.Defaults(), "")
 	if err != nil {
 		f.Fatal(err)
 	}

@@ -16,6 +16,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/endpoint"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
@@ -114,7 +115,7 @@ func (m *largeValue) Get(context.Context, string, bool) (string, bool, error) {
 
 func TestAClientThatReadsNothingLosesItsConnection(t *testing.T) {
 	t.Parallel()
-	lab, err := cluster.New(cluster.Defaults(), "")
+	lab, err := cluster.New(setting.Defaults(), "")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -169,7 +170,7 @@ func TestTheReadTimeoutEndsAnIncompleteRequest(t *testing.T) {
 // new step.
 func TestAStreamEndsWhenItsClientDisconnects(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		lab, err := cluster.New(cluster.Defaults(), "")
+		lab, err := cluster.New(setting.Defaults(), "")
 		if err != nil {
 			t.Fatal(err)
 		}

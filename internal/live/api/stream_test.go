@@ -19,6 +19,7 @@ import (
 	"raftviz/cluster/record"
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/transcript"
 	"raftviz/cluster/view"
 	"raftviz/internal/live/api"
@@ -143,7 +144,7 @@ func readLines(t *testing.T, m endpoint.Member, uri string, lines int) string {
 }
 
 func TestTheStreamReportsSkippedSteps(t *testing.T) {
-	lab, err := cluster.New(cluster.Defaults(), "")
+	lab, err := cluster.New(setting.Defaults(), "")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -6,12 +6,13 @@ import (
 	"testing"
 
 	"raftviz/cluster"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
 // leaderSteps returns the steps of a leader that processes many puts, as its process streams them.
 func leaderSteps(b *testing.B) (list []*view.Step) {
-	s := cluster.Defaults()
+	s := setting.Defaults()
 	s.Snapshot, s.CatchUp = 10000, 5000
 	l, err := cluster.New(s, b.TempDir())
 	if err != nil {

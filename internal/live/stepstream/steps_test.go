@@ -16,6 +16,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 	"raftviz/kv"
 )
@@ -23,7 +24,7 @@ import (
 // labWithManyEvents returns a Lab with most kinds of steps and events.
 func labWithManyEvents(t testing.TB) *cluster.Lab {
 	t.Helper()
-	s := cluster.Defaults()
+	s := setting.Defaults()
 	s.Snapshot, s.CatchUp, s.Nodes, s.Names = 10, 3, 3, []string{"alpha", "beta"}
 	l, err := cluster.New(s, t.TempDir())
 	if err != nil {
@@ -102,7 +103,7 @@ func TestDecodedStepsEqualTheEncodedOnes(t *testing.T) {
 }
 
 func TestAStorageThatIsLongerThanTheLogCanBeDecoded(t *testing.T) {
-	l, err := cluster.New(cluster.Defaults(), t.TempDir())
+	l, err := cluster.New(setting.Defaults(), t.TempDir())
 	if err != nil {
 		t.Fatal(err)
 	}

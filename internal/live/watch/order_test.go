@@ -10,6 +10,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/disk"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 	"raftviz/internal/live/stepstream"
 )
@@ -30,7 +31,7 @@ func startManual(t *testing.T, leader view.NodeID) *manual {
 	for id := view.NodeID(1); id <= 3; id++ {
 		d, err := disk.Open("", disk.Contents{Nodes: 3, Node: id})
 		c.must(err)
-		l, err := cluster.NewLive(cluster.Defaults(), d, &cluster.Outside{
+		l, err := cluster.NewLive(setting.Defaults(), d, &cluster.Outside{
 			Local:        func(other view.NodeID) bool { return other == id },
 			FirstRequest: uint64(id) * cluster.RequestsOfOne,
 			Up:           func(view.NodeID, bool) error { return nil },

@@ -15,6 +15,7 @@ import (
 	"raftviz/cluster/disk"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 	"raftviz/internal/open/evidence"
 	"raftviz/internal/open/load"
@@ -78,7 +79,7 @@ var scenes = []string{
 // savedLab is a data directory, and what the lab that has written it knew at its end.
 type savedLab struct {
 	dir      string
-	settings cluster.Settings
+	settings setting.Settings
 	last     *view.View
 	// refused is set if the given logs were refused.
 	refused bool

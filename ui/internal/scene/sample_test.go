@@ -5,8 +5,8 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 	"raftviz/kv"
 	"raftviz/ui/frame"
@@ -136,7 +136,7 @@ func sampleFrame(members int) *frame.Frame {
 	_, steps := sampleCluster(members)
 	f := &frame.Frame{
 		Title: "lab", About: "seed 42", Step: numbered(steps), At: 214, Newest: 214,
-		Settings: cluster.Defaults(), Summary: &summary.Summary{}, Focus: frame.NodesPane,
+		Settings: setting.Defaults(), Summary: &summary.Summary{}, Focus: frame.NodesPane,
 		Upcoming: "n2: append-storage of Ready #12", Speed: "1×",
 		Selected: view.NodeID(min(members, 2)),
 		Commands: func(i int) string { return map[int]string{8: "tick all", 9: "deliver #43", 10: "stage 2"}[i] },

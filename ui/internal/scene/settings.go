@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/pane/memo"
@@ -56,7 +56,7 @@ func titles(f *frame.Frame, columns int) (all [][]paint.Piece) {
 func nameSettings(f *frame.Frame) []string {
 	type key struct{ ofLab *view.Step } // a lab keeps its settings
 	return memo.Get(f.Memo, key{f.Step(f.At)}, func() []string {
-		usual, s := cluster.Defaults(), f.Settings
+		usual, s := setting.Defaults(), f.Settings
 		s.Nodes, s.Seed, s.Names, s.Raft = usual.Nodes, usual.Seed, usual.Names, usual.Raft
 		return strings.Fields(strings.ReplaceAll(command.Setup(s).String(), "=true", ""))[1:]
 	})

@@ -10,6 +10,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/disk"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 	"raftviz/kv"
 )
@@ -21,7 +22,7 @@ func startLive(t *testing.T) (l *cluster.Live, settle func()) {
 		t.Fatal(err)
 	}
 	var wire []raftpb.Message
-	l, err = cluster.NewLive(cluster.Defaults(), d, &cluster.Outside{
+	l, err = cluster.NewLive(setting.Defaults(), d, &cluster.Outside{
 		Local:      func(view.NodeID) bool { return true },
 		Up:         func(view.NodeID, bool) error { return nil },
 		Down:       func(view.NodeID) {},

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"raftviz/cluster"
+	"raftviz/cluster/breakpoint"
 	"raftviz/cluster/command"
 	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
@@ -24,7 +25,7 @@ type Driver interface {
 	Do(line string, options ...session.Option) (output say.Sayer, err error)
 	Lab() *cluster.Lab
 	Branches() []session.Branch
-	Breakpoints() []session.Breakpoint
+	Breakpoints() []breakpoint.Breakpoint
 	CanUndo() bool
 	Watch(f func(step int) error)
 	Progress(f func(done, total int) error)

@@ -2,10 +2,12 @@ package cmdrunner
 
 import (
 	"raftviz/cluster"
+	"raftviz/cluster/breakpoint"
 	"raftviz/cluster/command"
 	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
+	"raftviz/cluster/setting"
 )
 
 // Outcome is the result of a command.
@@ -27,13 +29,13 @@ func (o *Outcome) Made() int { return o.Steps - o.First }
 
 // State is what the screen shows of a session besides its steps.
 type State struct {
-	Settings cluster.Settings
+	Settings setting.Settings
 	Upcoming *say.Text
 	Commands []string
 	Branches []session.Branch
 	// Branch is the current one of the branches.
 	Branch      session.Branch
-	Breakpoints []session.Breakpoint
+	Breakpoints []breakpoint.Breakpoint
 	// CanUndo is set if "undo" has a command to take back.
 	CanUndo bool
 	// Task is the standing of the last attempt, zero for none: see Engine.BeginTask.
@@ -64,11 +66,11 @@ func (s *State) Command(i int) string {
 }
 
 // ChosenSettings returns those of a lab's settings that the command "cluster" can have. A user's program decides the others.
-func ChosenSettings(lab *cluster.Lab, all cluster.Settings) cluster.Settings {
+func ChosenSettings(lab *cluster.Lab, all setting.Settings) setting.Settings {
 	if lab.Program() == nil {
 		return all
 	}
-	chosen := cluster.Defaults()
+	chosen := setting.Defaults()
 	chosen.Nodes, chosen.Seed, chosen.Delay, chosen.Names = all.Nodes, all.Seed, all.Delay, all.Names
 	return chosen
 }

@@ -7,6 +7,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/labtest"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/summary"
@@ -18,7 +19,7 @@ const elected = "settle; campaign 1; settle; "
 // the last command.
 func after(t *testing.T, commands string) (s Situation, before int) {
 	t.Helper()
-	lab, err := cluster.NewInMemory(cluster.Defaults())
+	lab, err := cluster.NewInMemory(setting.Defaults())
 	if err != nil {
 		t.Fatal(err)
 	}

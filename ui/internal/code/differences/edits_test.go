@@ -18,6 +18,7 @@ import (
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 	"raftviz/internal/debug"
 	"raftviz/ui/internal/code/nodecode"
@@ -58,7 +59,7 @@ func editableFolder(t *testing.T) string {
 	return dir
 }
 
-func writeEdit(t *testing.T, file string, loop view.Loop, s cluster.Settings) {
+func writeEdit(t *testing.T, file string, loop view.Loop, s setting.Settings) {
 	edit := map[string]any{"Calls": say.Each(loop.Stages(), nodecode.CallOf), "Snapshot": s.Snapshot, "CatchUp": s.CatchUp}
 	write(t, file, string(must(json.Marshal(edit))))
 }
@@ -87,7 +88,7 @@ func TestAnEditedLoopDoesTheSameHarmInTheSmallNode(t *testing.T) {
 			}
 			counts[fmt.Sprint("no harm; breach: ", answer.Breach != nil)]++
 			if *searchRuns > 0 {
-				writeEdit(t, file, loop, cluster.Defaults())
+				writeEdit(t, file, loop, setting.Defaults())
 				must(programsearch.Search(t.Context(), built, searchOptions(t, answer.Breach)))
 			}
 		})

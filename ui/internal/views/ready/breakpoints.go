@@ -3,8 +3,8 @@ package ready
 import (
 	"slices"
 
+	"raftviz/cluster/breakpoint"
 	"raftviz/cluster/debuggee/linelog"
-	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -26,7 +26,7 @@ func (v *readyView) markBreakpoint(row grid.Canvas, file string, r codeRow) {
 }
 
 // stopsAtHead reports whether a line of a program is the head of a function at which a breakpoint stops.
-func (v *readyView) stopsAtHead(b session.Breakpoint, file string, number int) bool {
+func (v *readyView) stopsAtHead(b breakpoint.Breakpoint, file string, number int) bool {
 	return v.Lines != nil && slices.ContainsFunc(v.Lines(v.ReadyNode()).Functions, func(head *linelog.Site) bool {
 		return head.Line == number && fileName(head.File) == file && b.StopsAt(v.ReadyNode(), &linelog.Line{Site: head})
 	})

@@ -6,10 +6,10 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster"
 	"raftviz/cluster/node"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 )
@@ -169,7 +169,7 @@ func (v *readyView) whySkipped(s view.Stage) string {
 }
 
 // liveLogMiB limits the data in the log of a live node: see node.Config.LogBytes.
-const liveLogMiB = cluster.LiveLogBytes >> 20
+const liveLogMiB = setting.LiveLogBytes >> 20
 
 // snapshotNeeds says after how many entries the node takes a snapshot.
 func (v *readyView) snapshotNeeds() string {

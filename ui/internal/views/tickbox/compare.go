@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	"raftviz/cluster/session"
+	"raftviz/cluster/history"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -32,7 +32,7 @@ type runChart struct {
 }
 
 // Compare returns the charts of some runs, from the first tick that all of them have kept.
-func Compare(runs ...session.Steps) *Comparison {
+func Compare(runs ...history.Steps) *Comparison {
 	c := &Comparison{}
 	for _, run := range runs {
 		c.first = max(c.first, run.Kept.Step(run.Kept.Oldest()).Tick)

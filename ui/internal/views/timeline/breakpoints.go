@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftviz/cluster/session"
+	"raftviz/cluster/breakpoint"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/paint"
@@ -46,7 +46,7 @@ const signColumns = len("* ") + len(" ")
 // labelInOrder returns the labels of the first watches and breakpoints that fit, and their number.
 func labelInOrder(f *frame.Frame, maxWidth int) (pieces []paint.Piece, count int) {
 	all := slices.Clone(f.Breakpoints)
-	slices.SortStableFunc(all, func(a, b session.Breakpoint) int { return roomForValue(b) - roomForValue(a) })
+	slices.SortStableFunc(all, func(a, b breakpoint.Breakpoint) int { return roomForValue(b) - roomForValue(a) })
 	for i, b := range all {
 		width := min(grid.Width(b.Text)+roomForValue(b), maxWidth-signColumns)
 		if paint.Width(pieces)+signColumns+width > maxWidth {
@@ -63,7 +63,7 @@ const minChangedColumns = 10
 // labelChanged is labelInOrder for the watches that the shown step has changed. They share the room.
 func labelChanged(f *frame.Frame, maxWidth int) (pieces []paint.Piece, count int) {
 	before, now := f.Step(max(f.At-1, f.Oldest)), f.Step(f.At)
-	changed := slices.DeleteFunc(slices.Clone(f.Breakpoints), func(b session.Breakpoint) bool { return !b.HasChanged(before, now) })
+	changed := slices.DeleteFunc(slices.Clone(f.Breakpoints), func(b breakpoint.Breakpoint) bool { return b.Watch == nil || !b.Watch.HasChanged(before, now) })
 	count = min(len(changed), maxWidth/(signColumns+minChangedColumns))
 	for _, b := range changed[:count] {
 		width := maxWidth/count - signColumns
@@ -77,7 +77,7 @@ func label(text string, width int) []paint.Piece {
 	return []paint.Piece{paint.In(paint.Accent, frame.BreakSign), paint.Label(padded)}
 }
 
-func roomForValue(b session.Breakpoint) int {
+func roomForValue(b breakpoint.Breakpoint) int {
 	if b.IsWatch() {
 		return valueColumns
 	}

@@ -1,11 +1,10 @@
-package cluster
+package setting
 
 import (
 	"cmp"
 	"regexp"
 	"slices"
 
-	"raftviz/cluster/internal/setting"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -73,15 +72,12 @@ type Settings struct {
 
 const maxNameBytes = 24
 
-// ReadOnlyOptions has the allowed values of Settings.ReadOnly.
-var ReadOnlyOptions = setting.Find("readonly").Choices
-
 // Defaults returns the settings for a script without a cluster command. Inflight and Uncommitted
 // are those of raftexample.
 func Defaults() Settings { return defaults }
 
 var defaults = func() (s Settings) {
-	for _, r := range setting.Rows {
+	for _, r := range Rows {
 		if r.Default != nil {
 			r.Set(&s, r.Default)
 		}
@@ -89,10 +85,8 @@ var defaults = func() (s Settings) {
 	return s
 }()
 
-// SettingRange returns the range of a number in the command "cluster", such as "inflight". It panics for an unknown key.
-func SettingRange(key string) (low, high int) { return setting.Find(key).Min, setting.Find(key).Max }
-
-func (s Settings) timing() *view.Timing {
+// Timing returns the settings as a view has them.
+func (s Settings) Timing() *view.Timing {
 	return &view.Timing{
 		Election: s.Election, Heartbeat: s.Heartbeat, PreVote: s.PreVote, CheckQuorum: s.CheckQuorum, Delay: s.Delay,
 		UncommittedBytes: s.Uncommitted, CommittedBytes: cmp.Or(s.CommittedSize, s.MessageSize), MessageBytes: s.MessageSize,
@@ -101,9 +95,9 @@ func (s Settings) timing() *view.Timing {
 	}
 }
 
-// Validate returns an error for the first wrong setting. It says which values are allowed.
+// Validate returns an error for the first wrong  It says which values are allowed.
 func (s Settings) Validate() error {
-	for _, r := range setting.Rows {
+	for _, r := range Rows {
 		if err := r.Check(&s); err != nil {
 			return err
 		}
@@ -163,11 +157,37 @@ func (s Settings) NamesByID() view.Names {
 	return names
 }
 
-// nodeIDs returns the IDs of the nodes at the start.
-func (s Settings) nodeIDs() []view.NodeID {
+// NodeIDs returns the IDs of the nodes at the start.
+func (s Settings) NodeIDs() []view.NodeID {
 	ids := make([]view.NodeID, s.Nodes)
 	for i := range ids {
 		ids[i] = view.NodeID(i + 1)
 	}
 	return ids
+}
+
+// validateVersions returns an error if the settings do not fit the versions of the nodes.
+func (s Settings) validateVersions() error {
+	if len(s.Raft) > 0 && slices.Max(s.Raft) > slices.Max(view.AllVersions()) {
+		return say.Errorf("cluster: raft= has an unknown version; allowed are %s", view.VersionsAllowed())
+	}
+	for id := range view.NodeID(view.MaxNodes) {
+		if err := s.SupportedBy(s.Raft.Of(id + 1)); err != nil {
+			return say.Errorf("cluster: %w", err)
+		}
+	}
+	if s.InflightBytes > 0 && s.InflightBytes < s.MessageSize {
+		return say.Errorf("cluster: inflightbytes=%d is below msgsize=%d; raft needs room for one message", s.InflightBytes, s.MessageSize)
+	}
+	return nil
+}
+
+// SupportedBy returns an error if a version of raft lacks one of the settings.
+func (s *Settings) SupportedBy(version view.RaftVersion) error {
+	for _, r := range Rows {
+		if version < r.Since && !r.In(s).IsZero() {
+			return say.Errorf("raft %s has no %s; all nodes need raft=%s", version.String(), r.Raft, r.Since.String())
+		}
+	}
+	return nil
 }

@@ -49,3 +49,7 @@ var Rows = []*Row{
 
 // MaxCommandTicks is the most ticks that one command runs.
 const MaxCommandTicks = 100_000
+
+// LiveLogBytes is node.Config.LogBytes in a live cluster. raftexample counts only entries, so 20,000 large values stay in
+// its memory.
+const LiveLogBytes = 32 << 20

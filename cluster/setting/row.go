@@ -1,4 +1,4 @@
-// Package setting has one row for each setting of a cluster. The defaults, the validation, the arguments of the command
+// Package setting has the Settings of a cluster, and one row for each. The defaults, the validation, the arguments of the command
 // "cluster" and the table in docs/versions.md all read the rows.
 package setting
 
@@ -13,7 +13,7 @@ import (
 
 // Row describes one setting.
 type Row struct {
-	// Key is its name in commands, and Field its name in cluster.Settings. Raft is its name in raft.Config, "" for none.
+	// Key is its name in commands, and Field its name in Settings. Raft is its name in raft.Config, "" for none.
 	Key, Field, Raft string
 	// Usage stands for the value in the command's usage. Without it, each saved session has the setting, also at its
 	// default. Older releases could not read such a file, so a new row needs a Usage.
@@ -42,23 +42,23 @@ func Find(key string) *Row {
 	return nil
 }
 
-// In returns the row's field of a *cluster.Settings.
-func (r *Row) In(settings any) reflect.Value {
+// In returns the row's field.
+func (r *Row) In(settings *Settings) reflect.Value {
 	field := reflect.ValueOf(settings).Elem().FieldByName(r.Field)
 	if !field.IsValid() {
-		panic("cluster.Settings has no field " + r.Field + " for the setting " + r.Key)
+		panic("Settings has no field " + r.Field + " for the setting " + r.Key)
 	}
 	return field
 }
 
-// Set sets the row's field of a *cluster.Settings. A number can have any type.
-func (r *Row) Set(settings, value any) {
+// Set sets the row's field. A number can have any type.
+func (r *Row) Set(settings *Settings, value any) {
 	field := r.In(settings)
 	field.Set(reflect.ValueOf(value).Convert(field.Type()))
 }
 
-// Check returns an error if the row does not allow its value in a *cluster.Settings.
-func (r *Row) Check(settings any) error {
+// Check returns an error if the row does not allow its value.
+func (r *Row) Check(settings *Settings) error {
 	value := r.In(settings)
 	if r.Choices != nil && !slices.Contains(r.Choices, value.String()) {
 		return say.Errorf("cluster: %s=%s is unknown; allowed is %s", r.Key, value.String(), strings.Join(r.Choices, ", "))
