@@ -29,12 +29,12 @@ func (g *guest) announceQuestion(class *screen.Model, s *screen.Screens) {
 	}
 	hasJustCome, isCalled := before.lesson == nil, w.TakesAnswer()
 	if isCalled && m != class && !s.SetAside() {
-		m.ShowNote(m.F("the class has a new question; %s returns to it", m.KeyOf(keyaction.Quit)))
+		m.Status.ShowNote(m.F("the class has a new question; %s returns to it", m.Keys.Of(keyaction.Quit)))
 		return // the next update tries again
 	}
 	g.known = now
 	if isCalled && m != class && s.HasAside() {
-		class.ShowNote(m.F("the class has a question; after the answer, %s returns to your cluster", m.KeyOf(keyaction.Try)))
+		class.Status.ShowNote(m.F("the class has a question; after the answer, %s returns to your cluster", m.Keys.Of(keyaction.Try)))
 	}
 	if hasJustCome { // a box has the news about their place
 		return
@@ -42,10 +42,10 @@ func (g *guest) announceQuestion(class *screen.Model, s *screen.Screens) {
 	switch {
 	case isCalled:
 		if class.CloseBoxes(); now.rounds != before.rounds {
-			class.ShowNote(m.T("the class votes again; answer again, or your first answer stands"))
+			class.Status.ShowNote(m.T("the class votes again; answer again, or your first answer stands"))
 		}
 	case m != class && w.OpenTask() != nil:
-		m.ShowNote(m.F("the class has a new task; %s returns to it", m.KeyOf(keyaction.Quit)))
+		m.Status.ShowNote(m.F("the class has a new task; %s returns to it", m.Keys.Of(keyaction.Quit)))
 	}
 }
 

@@ -28,7 +28,7 @@ func TestAQuestionBringsAStudentBackFromACopyThatKeepsItsWork(t *testing.T) {
 		anna.Shows("you chose answer 2")
 		c.answer(2, anna)
 		anna.Press("a", "n", "q", "a", "r")
-		if commands := anna.M.State().Commands; commands[len(commands)-1] != "note 1" {
+		if commands := anna.M.Viewer.State().Commands; commands[len(commands)-1] != "note 1" {
 			t.Errorf("the copy has the commands %q", commands)
 		}
 	}
@@ -42,8 +42,8 @@ func TestTheTextAndThePictureFollowTogether(t *testing.T) {
 		t.Errorf("the text is above the first picture:\n%s", anna.M.View())
 	}
 	c.showStep(anna, 1)
-	if anna.M.At() != c.teacher.M.At() || anna.M.Frame().Lesson.HidesText {
-		t.Errorf("the student is at step %d, and the class at %d", anna.M.At(), c.teacher.M.At())
+	if anna.M.Viewer.At() != c.teacher.M.Viewer.At() || anna.M.Frame().Lesson.HidesText {
+		t.Errorf("the student is at step %d, and the class at %d", anna.M.Viewer.At(), c.teacher.M.Viewer.At())
 	}
 }
 

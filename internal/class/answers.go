@@ -146,9 +146,9 @@ var answersNotWritten = say.New("the file of the answers cannot be written into 
 func (h *Hall) saveAnswers(m *screen.Model) {
 	table, name := h.formatAnswers(), findFreeName(".")
 	if table == nil {
-		m.ShowError(m.T("nobody has voted yet"))
+		m.Status.ShowError(m.T("nobody has voted yet"))
 	} else if err := disk.CreateOutput(name, table); err != nil {
-		m.ShowFailure(err)
+		m.Status.ShowFailure(err)
 	} else {
 		m.ShowAnswer(m.F("the answers are in %s, in the working folder", name))
 	}

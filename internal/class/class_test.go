@@ -116,8 +116,8 @@ func TestAFollowedScreenSaysWhoRunsTheNextStep(t *testing.T) {
 	says := func(p *program, want string) {
 		t.Helper()
 		for _, key := range []string{" ", "P"} {
-			if p.Press(key); !strings.HasSuffix(p.M.Status().Note, "this is the newest step; "+want) {
-				t.Errorf("the key %q says %q, want %q", key, p.M.Status().Note, want)
+			if p.Press(key); !strings.HasSuffix(p.M.Status.Current().Note, "this is the newest step; "+want) {
+				t.Errorf("the key %q says %q, want %q", key, p.M.Status.Current().Note, want)
 			}
 		}
 	}
@@ -201,7 +201,7 @@ func TestAStudentsNoteEndsWithThePresentersStep(t *testing.T) {
 		follow := func() {
 			student.Send(func() { followedBy(student.M).take(student.M, presenter.role().hall.stage.get()) })
 		}
-		student.Send(func() { student.M.ShowNote("you chose answer 1") })
+		student.Send(func() { student.M.Status.ShowNote("you chose answer 1") })
 		presenter.Press("3")
 		follow()
 		student.Shows("you chose answer 1")

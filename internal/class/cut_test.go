@@ -15,7 +15,7 @@ func beginWithTwoScreens(t *testing.T) (c *savedClass, lastOfLab string) {
 	c = beginAtTask(t)
 	anna := c.join("anna")
 	anna.Send(func() { anna.M.Open(screen.Options{Commands: []string{"cluster", "run 2", "run 30"}}) })
-	lastOfLab = fmt.Sprintf(`{"text":"run 30","end":%d`, anna.M.State().Branch.Newest+1)
+	lastOfLab = fmt.Sprintf(`{"text":"run 30","end":%d`, anna.M.Viewer.State().Branch.Newest+1)
 	anna.Send(func() { followedBy(anna.All()[0]).tryIt(anna.M) })
 	anna.Press("I")
 	anna.Enter("hand-in Anna", "campaign 3")

@@ -138,8 +138,8 @@ func (c *savedClass) listVotes() (texts []string) {
 // checkHidden checks that no branch of the student has the secret.
 func (s seated) checkHidden() {
 	s.T.Helper()
-	current := s.M.State().Branch.Name
-	for _, b := range s.M.State().Branches {
+	current := s.M.Viewer.State().Branch.Name
+	for _, b := range s.M.Viewer.State().Branches {
 		s.Do("branch " + b.Name)
 		if script, err := s.M.Saved(); err != nil || strings.Contains(script, secret) {
 			s.T.Errorf("%v: the branch %s has\n%s", err, b.Name, script)
@@ -417,7 +417,7 @@ func TestWorkOnALessonThatIsGoneComesBackAsALab(t *testing.T) {
 		if withholds {
 			anna.checkHidden()
 		}
-		anna.Do("branch "+anna.M.State().Branches[len(anna.M.State().Branches)-1].Name, "settle", `expect node(2).kv["mine"] == "1"`)
+		anna.Do("branch "+anna.M.Viewer.State().Branches[len(anna.M.Viewer.State().Branches)-1].Name, "settle", `expect node(2).kv["mine"] == "1"`)
 	}
 }
 

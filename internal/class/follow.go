@@ -68,7 +68,7 @@ func (f *follows) Traits() screen.Traits {
 }
 
 func (fs *follows) Show(m *screen.Model, f *frame.Frame) {
-	if isOtherStep := m.At() < fs.seen.pageSince || m.At() > fs.seen.At; f.Lesson != nil && fs.away && isOtherStep {
+	if isOtherStep := m.Viewer.At() < fs.seen.pageSince || m.Viewer.At() > fs.seen.At; f.Lesson != nil && fs.away && isOtherStep {
 		f.Lesson.HidesText = true
 	}
 	if fs.isInStep(m) {
@@ -87,7 +87,7 @@ func (f *follows) News(m *screen.Model) int {
 }
 
 // isInStep reports whether the screen shows the same step as the followed one.
-func (f *follows) isInStep(m *screen.Model) bool { return m.At() == f.seen.At && !f.away }
+func (f *follows) isInStep(m *screen.Model) bool { return m.Viewer.At() == f.seen.At && !f.away }
 
 func (f *follows) WayBack(*screen.Model) screen.Action {
 	if !f.away {
@@ -97,7 +97,7 @@ func (f *follows) WayBack(*screen.Model) screen.Action {
 }
 
 func (*follows) WhyFixed(m *screen.Model) string {
-	return m.F("this is not your cluster; %s starts one of your own from here", m.KeyOf(keyaction.Try))
+	return m.F("this is not your cluster; %s starts one of your own from here", m.Keys.Of(keyaction.Try))
 }
 
 func (f *follows) Close() error {
@@ -108,9 +108,9 @@ func (f *follows) Close() error {
 
 func (f *follows) Start(m *screen.Model, _ []string) {
 	f.screen, f.all[m] = m, f
-	m.Restrict(keyaction.Step, f.whyOwnerSteps)
-	m.Restrict(keyaction.Play, f.whyOwnerSteps)
-	m.Supply(keyaction.Try, f.tryIt, whyNoTry)
+	m.Keys.Restrict(keyaction.Step, f.whyOwnerSteps)
+	m.Keys.Restrict(keyaction.Play, f.whyOwnerSteps)
+	m.Keys.Supply(keyaction.Try, f.tryIt, whyNoTry)
 	f.take(m, f.seen)
 	f.await(m, 0)
 }
@@ -143,8 +143,8 @@ func (f *follows) await(m *screen.Model, atLeast time.Duration) {
 // back, because it is about the picture.
 func (f *follows) take(m *screen.Model, next *stage) {
 	isElsewhere := next.lesson != f.seen.lesson || next.Position != f.seen.Position
-	if isElsewhere && !m.Status().Error {
-		m.ClearNote() // it can be the user's answer to the step's question
+	if isElsewhere && !m.Status.Current().Error {
+		m.Status.ClearNote() // it can be the user's answer to the step's question
 	}
 	if f.away && (isElsewhere || next.pending != f.seen.pending) {
 		f.away = false
@@ -185,7 +185,7 @@ func (f *follows) beginLesson(m *screen.Model, lesson *walkthrough.Lesson) {
 	progress, _ := walkthrough.OpenProgress("")
 	f.walk = lessonstate.New(lesson, progress, walkthrough.Own(lesson.Language), nil)
 	lessons.Follow(m, f, f.walk, f.comeBack, func(m *screen.Model) { f.answered(m, f.walk) })
-	m.Supply(keyaction.LessonSteps, f.comeBack, f.whyNotAway, screen.WhyBusy)
+	m.Keys.Supply(keyaction.LessonSteps, f.comeBack, f.whyNotAway, screen.WhyBusy)
 }
 
 func (f *follows) whyNotAway(m *screen.Model) string {
@@ -198,9 +198,9 @@ func (f *follows) Update(m *screen.Model, msg tea.Msg) {
 	case tea.KeyMsg, tea.MouseMsg:
 		f.away = m.HasLeft(f.seen.Scene)
 	}
-	if m.At() > f.seen.At && f.student == 0 && f.seen.lesson != nil && !m.Busy() { // later steps can have answers
+	if m.Viewer.At() > f.seen.At && f.student == 0 && f.seen.lesson != nil && !m.Busy() { // later steps can have answers
 		f.comeBack(m)
-		m.ShowError(cmp.Or(whyNoTry(m), m.T("this is the newest step; the presenter runs the next one")))
+		m.Status.ShowError(cmp.Or(whyNoTry(m), m.T("this is the newest step; the presenter runs the next one")))
 	}
 	m.MirrorLookups(f.seen.Scene)
 }
@@ -210,12 +210,12 @@ func (f *follows) comeBack(m *screen.Model) {
 	f.away = false
 	m.Pause()
 	f.take(m, f.seen)
-	m.ClearNote()
+	m.Status.ClearNote()
 }
 
 // whyOwnerSteps returns why a user who follows another screen cannot go on, "" if there are later steps.
 func (f *follows) whyOwnerSteps(m *screen.Model) string {
-	if m.Past() {
+	if m.Viewer.Past() {
 		return ""
 	}
 	if student := cmp.Or(f.student, f.seen.student); student != 0 {

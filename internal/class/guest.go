@@ -153,7 +153,7 @@ func (g *guest) Program(_ context.Context, s *screen.Screens, options ...tea.Pro
 
 func (g *guest) Equip(m *screen.Model) {
 	m.UseServer(g, g.hall.turns, g.account)
-	m.Supply(keyaction.Class, nil, func(m *screen.Model) string { return m.T("only a presenter can look at the clusters of others") })
+	m.Keys.Supply(keyaction.Class, nil, func(m *screen.Model) string { return m.T("only a presenter can look at the clusters of others") })
 }
 
 func (g *guest) Accept(*screen.Model, tea.KeyMsg) bool {
@@ -253,7 +253,7 @@ func (g *guest) whose(in lang.Language, following bool) string {
 // note says how the guest comes back.
 func (g *guest) note(m *screen.Model) string {
 	if g.back.Older {
-		return m.F("There is an older place from your address. If it is yours: %s, then use its ssh command", m.KeyOf(keyaction.QuitAnywhere))
+		return m.F("There is an older place from your address. If it is yours: %s, then use its ssh command", m.Keys.Of(keyaction.QuitAnywhere))
 	}
 	return m.F("if the connection breaks: %s", g.back.Command)
 }

@@ -149,9 +149,9 @@ func (h *Hall) showWarnings(ctx context.Context, s *screen.Screens, send func(te
 		send(func() {
 			m := s.Top()
 			if isSolved := h.warning.get() == nil; isSolved {
-				m.ShowNote(m.Say(warning))
+				m.Status.ShowNote(m.Say(warning))
 			} else {
-				m.ShowFailure(say.Errorf("%s", warning))
+				m.Status.ShowFailure(say.Errorf("%s", warning))
 			}
 		})
 	}

@@ -62,7 +62,7 @@ func (g *guest) Worked(m *screen.Model) {
 	work := handin.Work{Header: *w.Header()}
 	work.SawSolution = work.SawSolution || w.Ran
 	now := taskState{walk: w, step: w.Step, hints: work.Hints, sawSolution: work.SawSolution}
-	if w.IsAttempt(m.State().Branch) {
+	if w.IsAttempt(m.Viewer.State().Branch) {
 		now.script = w.Attempt.Script
 	}
 	if now == g.offered {
@@ -150,9 +150,9 @@ func (g *guest) showReceipt(m *screen.Model) {
 	case g.receipt.Note == "" || m.Busy():
 		return
 	case g.receipt.Error:
-		m.ShowError(g.receipt.Note)
+		m.Status.ShowError(g.receipt.Note)
 	default:
-		m.ShowNote(g.receipt.Note)
+		m.Status.ShowNote(g.receipt.Note)
 	}
 	g.receipt = frame.Status{}
 }
@@ -182,7 +182,7 @@ func splitName(line string) ([]string, error) {
 
 // handIn hands in the guest's tasks, or a session that belongs to no task. The name can have several words.
 func (g *guest) handIn(m *screen.Model, words []string) {
-	if m.Refuse(screen.WhyBusy(m)) {
+	if m.Status.Refuse(screen.WhyBusy(m)) {
 		return
 	}
 	m.Pause()
@@ -193,7 +193,7 @@ func (g *guest) handIn(m *screen.Model, words []string) {
 	note, err := put(m, strings.Join(words, " "))
 	g.receipt = frame.Status{}
 	if err != nil {
-		m.ShowError(m.F("%s: %v", "hand-in", err))
+		m.Status.ShowError(m.F("%s: %v", "hand-in", err))
 		return
 	}
 	if len(g.shelved) > 0 {
@@ -205,9 +205,9 @@ func (g *guest) handIn(m *screen.Model, words []string) {
 // isAboutTasks reports whether a screen has no session of the guest's own besides attempts at tasks.
 func (g *guest) isAboutTasks(m *screen.Model) bool {
 	if w := g.ownLesson(m); w != nil {
-		return w.IsAttempt(m.State().Branch) || w.Lesson.Tasks() != nil && !m.Away()
+		return w.IsAttempt(m.Viewer.State().Branch) || w.Lesson.Tasks() != nil && !m.Away()
 	}
-	return m.Mode().WhyFixed(m) != "" || m.State().Branch.Newest == 0
+	return m.Mode().WhyFixed(m) != "" || m.Viewer.State().Branch.Newest == 0
 }
 
 func (g *guest) handInSession(m *screen.Model, name string) (note string, err error) {
@@ -215,7 +215,7 @@ func (g *guest) handInSession(m *screen.Model, name string) (note string, err er
 	if err != nil {
 		return "", err
 	}
-	w, now := g.ownLesson(m), m.State()
+	w, now := g.ownLesson(m), m.Viewer.State()
 	header := grade.Header{SawSolution: w != nil && len(w.SolutionsOn(now.Branch, now.Branches)) > 0}
 	r, err := g.student.PutSession(name, header.Above(session))
 	_, _, ofTasks := g.student.Flush()
@@ -232,7 +232,7 @@ func (g *guest) handInTasks(m *screen.Model, name string) (note string, err erro
 	}
 	name, solved, err := g.student.Flush()
 	w := g.ownLesson(m)
-	hasMoves := w != nil && w.IsAttempt(m.State().Branch) && w.Attempt.Moves > 0
+	hasMoves := w != nil && w.IsAttempt(m.Viewer.State().Branch) && w.Attempt.Moves > 0
 	if err != nil || !hasMoves {
 		return m.F("solutions handed in as %s: %d", name, solved), err
 	}

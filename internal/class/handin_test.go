@@ -107,7 +107,7 @@ func TestAWithheldSolutionIsInNoHistory(t *testing.T) {
 	c.teacher.Enter("skip")
 	c.tells("Term first", "skip", "skip")
 	for _, m := range []*screen.Model{c.teacher.M, c.student.M} {
-		if history := strings.Join(m.State().Commands, "\n"); strings.Contains(history, "timeout 4") {
+		if history := strings.Join(m.Viewer.State().Commands, "\n"); strings.Contains(history, "timeout 4") {
 			t.Errorf("the summary has the solution:\n%s", history)
 		}
 	}
@@ -141,8 +141,8 @@ func TestARemoteControlDoesNotRevealAWithheldSolution(t *testing.T) {
 	p := walkthrough.Present(filepath.Join(t.TempDir(), "presented.toml"))
 	c := openPresentedTaskClass(t, p, "minutes =", "withhold = true\nminutes =")
 	c.teacher.Press("pgdown")
-	if c.teacher.M.Mode().Lesson().Attempt.Reached || !strings.Contains(c.teacher.M.Status().Note, "Y shows the solution") {
-		t.Errorf("the status is %+v", c.teacher.M.Status())
+	if c.teacher.M.Mode().Lesson().Attempt.Reached || !strings.Contains(c.teacher.M.Status.Current().Note, "Y shows the solution") {
+		t.Errorf("the status is %+v", c.teacher.M.Status.Current())
 	}
 	c.teacher.Press("pgdown")
 	if w := c.teacher.M.Mode().Lesson(); w.Step != w.Lesson.Tasks()[1] || w.Attempt.Reached {
@@ -271,8 +271,8 @@ func TestNothingIsHandedInWhileACommandRuns(t *testing.T) {
 		t.Errorf("an unfinished state is handed in: %+v", g.offered)
 	}
 	g.handIn(m, nil)
-	if !strings.Contains(m.Status().Note, "a command is running") {
-		t.Errorf("the status is %+v", m.Status())
+	if !strings.Contains(m.Status.Current().Note, "a command is running") {
+		t.Errorf("the status is %+v", m.Status.Current())
 	}
 }
 

@@ -91,10 +91,10 @@ func TestHomeworkClosesTheStepsAfterAnOpenQuestion(t *testing.T) {
 
 func TestTheClusterOfAHomeworkTakesNoCommandAtAnOpenQuestion(t *testing.T) {
 	s := beginPeek(t)
-	before := s.M.State().Branch
+	before := s.M.Viewer.State().Branch
 	s.Enter("put x 1; settle")
 	s.Shows("answer the question first")
-	if s.Press("S", "T", "c"); s.M.State().Branch != before {
+	if s.Press("S", "T", "c"); s.M.Viewer.State().Branch != before {
 		t.Errorf("the cluster has run:\n%s", s.M.View())
 	}
 

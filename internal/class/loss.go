@@ -107,7 +107,7 @@ func (l *loss) showLoss(m *screen.Model) {
 		}
 	}
 	if !l.lostAt.IsZero() {
-		m.ShowError(m.T("the server is out of memory, and has closed your clusters"))
+		m.Status.ShowError(m.T("the server is out of memory, and has closed your clusters"))
 	}
 }
 
@@ -132,10 +132,10 @@ func (l *loss) restore(m *screen.Model) {
 		m.ShowAnswer(m.T("nothing is left to restore"))
 		return
 	}
-	if m.Refuse(screen.WhyBusy(m)) {
+	if m.Status.Refuse(screen.WhyBusy(m)) {
 		return
 	}
-	m.ClearStatus()
+	m.Status.Clear()
 	l.restoreNext(m, 0)
 }
 
@@ -182,7 +182,7 @@ func (l *loss) report(m *screen.Model, lines []string, partial int, endsReturn b
 	if endsReturn {
 		lines, l.lacksWork = append(lines, l.takeNews(m)...), false
 	}
-	m.ShowNote(title)
+	m.Status.ShowNote(title)
 	if len(lines) > 0 {
 		m.OpenText(title, strings.Join(lines, "\n"))
 	}

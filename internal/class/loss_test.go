@@ -26,7 +26,7 @@ func joinInLab(t *testing.T, h *Hall, lines ...string) *program {
 
 func TestEnterRestoresAllScreensWithTheirBranches(t *testing.T) {
 	student := joinInLab(t, NewHall(1), "put x 1", "settle", "fork mine", "crash 2", "back 3")
-	want := student.M.State().Branches
+	want := student.M.Viewer.State().Branches
 	for range 5 { // no more are allowed
 		student.Send(func() { student.M.Open(screen.Options{Commands: []string{"cluster nodes=1", "run 7"}}) })
 	}
@@ -38,7 +38,7 @@ func TestEnterRestoresAllScreensWithTheirBranches(t *testing.T) {
 		student.Do("expect tick == 7")
 		student.Press("q")
 	}
-	if got := student.M.State().Branches; !slices.Equal(got, want) {
+	if got := student.M.Viewer.State().Branches; !slices.Equal(got, want) {
 		t.Errorf("the branches are %v, want %v", got, want)
 	}
 	student.Do("undo", `expect node(2).up && node(2).kv["x"] == "1"`)
@@ -81,10 +81,10 @@ func TestARestoredTaskKeepsItsMovesItsHintsAndItsRules(t *testing.T) {
 	c.student.Shows("your work is restored", "Who would vote for n3?")
 	c.tells("allow", "crash 1")
 	c.tells("task 1 is handed in as Anna", "settle")
-	want := c.student.M.State().Task
+	want := c.student.M.Viewer.State().Task
 	c.student.loseClusters()
 	c.student.Press("r")
-	if got := c.student.M.State().Task; got != want || !got.Reached {
+	if got := c.student.M.Viewer.State().Task; got != want || !got.Reached {
 		t.Errorf("the attempt is %+v, want %+v", got, want)
 	}
 	c.student.Press("enter")

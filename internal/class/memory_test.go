@@ -336,7 +336,7 @@ func TestAStoppedGuestKeepsTheirHandInsAndDisturbsNoPresenter(t *testing.T) {
 	handIn() // it asks before it replaces the file
 	handIn()
 	greedy.waitUntil(func(m *screen.Model) bool {
-		if status := m.Status(); status.Error || !strings.Contains(status.Note, "handed in as Anna") {
+		if status := m.Status.Current(); status.Error || !strings.Contains(status.Note, "handed in as Anna") {
 			t.Errorf("the next hand-in gives %q", status.Note)
 		}
 		return true

@@ -55,8 +55,8 @@ func (p *presenter) Program(ctx context.Context, s *screen.Screens, options ...t
 
 func (p *presenter) Equip(m *screen.Model) {
 	p.Role.Equip(m)
-	m.Supply(keyaction.Class, func(m *screen.Model) { m.OpenMenu(screen.Menu{Title: p.hall.Join, Items: p.classItems}) })
-	m.Caption(keyaction.Class, func(m *screen.Model) string { return m.Plural(p.hall.Students(), "1 student", "%d students") })
+	m.Keys.Supply(keyaction.Class, func(m *screen.Model) { m.OpenMenu(screen.Menu{Title: p.hall.Join, Items: p.classItems}) })
+	m.Keys.Caption(keyaction.Class, func(m *screen.Model) string { return m.Plural(p.hall.Students(), "1 student", "%d students") })
 }
 
 // Accept asks before ctrl-c ends a class that has connected students, or is not saved. A second ctrl-c is an answer.
@@ -78,7 +78,7 @@ func (p *presenter) Show(m *screen.Model, f *frame.Frame) {
 	if w := m.Mode().Lesson(); w != nil {
 		p.hall.addVotes(f.Lesson, w)
 		p.ballot.addTo(f.Lesson, w)
-		f.Lesson.VotesKey = m.KeyOf(keyaction.Class)
+		f.Lesson.VotesKey = m.Keys.Of(keyaction.Class)
 		p.hall.addSolvers(f.Lesson, w)
 		if w.Current() == nil && p.following[m] == nil {
 			f.Lesson.Tallies, f.Lesson.Result = p.hall.listTallies(w), "" // the presenter has no score
@@ -138,7 +138,7 @@ func (h *Hall) describeEnd(m *screen.Model, waiting int) string {
 // classItems returns the menu of the class: what the students do.
 func (p *presenter) classItems(m *screen.Model) (items []screen.Item) {
 	if warning := p.hall.warning.get(); warning != nil {
-		items = append(items, screen.Item{Does: m.T("show the problem of the server"), Act: func(m *screen.Model) { m.ShowFailure(say.Errorf("%s", warning)) }})
+		items = append(items, screen.Item{Does: m.T("show the problem of the server"), Act: func(m *screen.Model) { m.Status.ShowFailure(say.Errorf("%s", warning)) }})
 	}
 	if f := p.following[m]; f != nil {
 		does := m.T("show this cluster to the class")

@@ -24,15 +24,15 @@ func TestAClassSeesAStepPlay(t *testing.T) {
 	presenter.Press(" ")
 	for presenter.M.Mode().PlaysStep(presenter.M) {
 		follow()
-		if f := student.M.Frame(); f.At != presenter.M.At() || f.Lesson.Ran || !f.Playing {
-			t.Fatalf("the presenter plays step %d, and the student sees:\n%s", presenter.M.At(), student.M.View())
+		if f := student.M.Frame(); f.At != presenter.M.Viewer.At() || f.Lesson.Ran || !f.Playing {
+			t.Fatalf("the presenter plays step %d, and the student sees:\n%s", presenter.M.Viewer.At(), student.M.View())
 		}
 		presenter.role().hall.stage.get().since = time.Time{} // the next picture is due
 		presenter.PlayNext()
 	}
 	follow()
-	if f := student.M.Frame(); f.At != presenter.M.At() || f.At < 2 || !f.Lesson.Ran || f.Playing {
-		t.Errorf("the step has ended at %d, and the student sees:\n%s", presenter.M.At(), student.M.View())
+	if f := student.M.Frame(); f.At != presenter.M.Viewer.At() || f.At < 2 || !f.Lesson.Ran || f.Playing {
+		t.Errorf("the step has ended at %d, and the student sees:\n%s", presenter.M.Viewer.At(), student.M.View())
 	}
 }
 
@@ -44,7 +44,7 @@ func TestOnlyASmallClassSeesMessagesTravel(t *testing.T) {
 			h.seats = append(h.seats, h.seats[0])
 		}
 		presenter.Press(" ")
-		for presenter.M.Step(presenter.M.At()).Kind != view.KindDeliver {
+		for presenter.M.Viewer.Step(presenter.M.Viewer.At()).Kind != view.KindDeliver {
 			h.stage.get().since = time.Time{} // the next picture is due
 			due, _ := presenter.PlayerTimer()
 			presenter.Update(due) // PlayNext would end the motion
@@ -65,13 +65,13 @@ func TestAClassGetsAPictureThatCameTooEarly(t *testing.T) {
 	presenter.Press(" ")
 	stage.get().since = time.Now().Add(time.Hour)
 	presenter.PlayNext()
-	if stage.get().At == presenter.M.At() || !presenter.role().pictureWaits {
+	if stage.get().At == presenter.M.Viewer.At() || !presenter.role().pictureWaits {
 		t.Fatal("the picture does not wait for a timer")
 	}
 	stage.get().since = time.Time{}
 	presenter.Send(screen.After(0, func() {})())
-	if got := stage.get().At; got != presenter.M.At() {
-		t.Errorf("after the timer, the class sees step %d, want %d", got, presenter.M.At())
+	if got := stage.get().At; got != presenter.M.Viewer.At() {
+		t.Errorf("after the timer, the class sees step %d, want %d", got, presenter.M.Viewer.At())
 	}
 }
 
@@ -80,17 +80,17 @@ func TestALargeClassGetsFewerPicturesButEveryKey(t *testing.T) {
 	h := presenter.role().hall
 	presenter.Press(" ")
 	h.stage.get().since = time.Now().Add(time.Hour) // the next picture is not due in this test
-	first := presenter.M.At()
+	first := presenter.M.Viewer.At()
 	presenter.PlayNext()
 	seen := []int{h.stage.get().At}
 	presenter.Press("3")
 	seen = append(seen, h.stage.get().At)
-	want := []int{first, presenter.M.At()}
+	want := []int{first, presenter.M.Viewer.At()}
 	h.stage.get().since = time.Now().Add(time.Hour)
 	for presenter.M.Mode().PlaysStep(presenter.M) {
 		presenter.PlayNext()
 	}
-	if got, want := fmt.Sprint(append(seen, h.stage.get().At)), fmt.Sprint(append(want, presenter.M.At())); got != want {
+	if got, want := fmt.Sprint(append(seen, h.stage.get().At)), fmt.Sprint(append(want, presenter.M.Viewer.At())); got != want {
 		t.Errorf("after a timer, a key and the end, the class sees the steps %s, want %s", got, want)
 	}
 }
@@ -100,7 +100,7 @@ func TestAClassSeesTheFrameAndTheReadyOfThePresenter(t *testing.T) {
 	presenter.Do("until leader != 0", "put x 1")
 	keys, random, differed := []string{")", "(", " ", "tab", "0", "P", "P", "t", "c", "R", "T"}, rand.New(rand.NewPCG(80, 0)), false
 	for range labtest.Size(100, 2000) {
-		if presenter.Press(keys[random.IntN(len(keys))]); presenter.M.Plays() {
+		if presenter.Press(keys[random.IntN(len(keys))]); presenter.M.Player.On() {
 			presenter.PlayNext()
 		}
 		f := followedBy(student.M)

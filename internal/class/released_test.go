@@ -89,8 +89,8 @@ func (c *savedClass) checkRoster(texts ...string) {
 func (s seated) checkAttempt() {
 	s.T.Helper()
 	w := s.M.Mode().Lesson()
-	if w == nil || w.OpenTask() == nil || s.M.State().Task.Moves != 1 || w.Attempt.Hints != 1 {
-		s.T.Fatalf("the attempt is %+v, and the student sees\n%s", s.M.State().Task, s.M.View())
+	if w == nil || w.OpenTask() == nil || s.M.Viewer.State().Task.Moves != 1 || w.Attempt.Hints != 1 {
+		s.T.Fatalf("the attempt is %+v, and the student sees\n%s", s.M.Viewer.State().Task, s.M.View())
 	}
 }
 
@@ -115,7 +115,7 @@ func TestReleasedClassHasItsVotesNamesAndWork(t *testing.T) {
 		anna.Shows("task 1 is handed in as Anna Li")
 		ben.Enter("hand-in Ben Ode")
 		ben.Shows("task 1 is handed in as Ben Ode")
-		if s := carol.M.State(); s.Branch.Name != "mine" || len(s.Branches) != 3 || len(s.Breakpoints) != 1 {
+		if s := carol.M.Viewer.State(); s.Branch.Name != "mine" || len(s.Branches) != 3 || len(s.Breakpoints) != 1 {
 			t.Errorf("Carol has the branches %v, and the breakpoints %v", s.Branches, s.Breakpoints)
 		}
 		carol.Do(`expect node(1).kv["x"] == "7"`)

@@ -149,7 +149,7 @@ func TestAResumedLabHasItsBranchesAndBreakpoints(t *testing.T) {
 	anna.Press("H")
 	anna.Do("cluster nodes=2 seed=7 prevote=true", "given 1 log=1,2 term=2", "campaign 1", "settle", "put x 1", "settle",
 		"fork mine", "breakpoint leader == 2", "crash 2", "back 3")
-	want := anna.M.State()
+	want := anna.M.Viewer.State()
 	branches, breakpoints := want.Branches, len(want.Breakpoints)
 	script, _ := anna.M.Saved()
 	for range 2 { // the second time from the restored screen
@@ -157,7 +157,7 @@ func TestAResumedLabHasItsBranchesAndBreakpoints(t *testing.T) {
 		anna = c.join("anna")
 		anna.Shows("your work is restored")
 		got, _ := anna.M.Saved()
-		if now := anna.M.State(); got != script || !slices.Equal(now.Branches, branches) || len(now.Breakpoints) != breakpoints {
+		if now := anna.M.Viewer.State(); got != script || !slices.Equal(now.Branches, branches) || len(now.Breakpoints) != breakpoints {
 			t.Fatalf("the branches are %v, want %v, and the session is\n%s", now.Branches, branches, got)
 		}
 	}
@@ -221,18 +221,18 @@ func TestMovesAtAnEditedTaskComeBackAsABranch(t *testing.T) {
 	anna := c.join("anna")
 	anna.Press("a")
 	anna.Enter("campaign 3")
-	want := anna.M.State().Branch.Newest
+	want := anna.M.Viewer.State().Branch.Newest
 	c.lesson = week5(t, "leader == 3", "leader == 2")
 	c.restart(anna)
 	c.checkSaid("the lesson has changed", `the task of "Task A: a short log wins" has changed`)
 	anna = c.join("anna")
 	anna.Shows("The lesson has changed", ":branch task shows them")
 	anna.Press("esc")
-	if moves := anna.M.State().Task.Moves; moves != 0 || anna.M.Mode().Lesson().OpenTask() == nil {
+	if moves := anna.M.Viewer.State().Task.Moves; moves != 0 || anna.M.Mode().Lesson().OpenTask() == nil {
 		t.Errorf("the new task has %d moves", moves)
 	}
 	anna.Do("branch task")
-	if got := anna.M.State().Branch.Newest; got != want {
+	if got := anna.M.Viewer.State().Branch.Newest; got != want {
 		t.Errorf("the branch has %d steps, want %d", got, want)
 	}
 }

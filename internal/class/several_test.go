@@ -30,7 +30,7 @@ func parseQuiz(t *testing.T, edits ...string) *walkthrough.Lesson {
 func (c *savedClass) turn(keys string, students ...seated) {
 	for _, key := range keys {
 		c.teacher.Press(string(key))
-		if c.teacher.M.Plays() {
+		if c.teacher.M.Player.On() {
 			c.teacher.PlayToTheEnd()
 		}
 		for _, s := range students {
@@ -55,7 +55,7 @@ func TestALateVoteLeavesTheStudentWithTheClass(t *testing.T) {
 		c.turn(" ", curious)
 	}
 	curious.Lacks("free play")
-	if got, want := curious.M.Frame().Page, c.teacher.M.Frame().Page; got != want || curious.M.At() != c.teacher.M.At() {
+	if got, want := curious.M.Frame().Page, c.teacher.M.Frame().Page; got != want || curious.M.Viewer.At() != c.teacher.M.Viewer.At() {
 		t.Errorf("the student does not see the picture of the question:\n%s", curious.M.View())
 	}
 	curious.Press(">")

@@ -175,7 +175,7 @@ func (p *presenter) voteItems(m *screen.Model) []screen.Item {
 			p.ballot = ballot{rounds: p.ballot.rounds + 1, repeated: q}
 			p.hall.votes.beginRound(q)
 			copy(p.ballot.earlier[:], countOptions(w.Question(), choices))
-			m.ShowNote(m.T("the class votes again; each vote stands until its student changes it"))
+			m.Status.ShowNote(m.T("the class votes again; each vote stands until its student changes it"))
 		}
 	}
 	return []screen.Item{bars, {Key: "v", Does: m.T("let the class vote again"), Act: again}}
@@ -184,11 +184,11 @@ func (p *presenter) voteItems(m *screen.Model) []screen.Item {
 // vote casts the answer that the guest has given on the screen of the class.
 func (g *guest) vote(m *screen.Model, w *lessonstate.Walk) {
 	if !g.hall.votes.cast(askedIn(w), g.number, w.Answers[w.Step]) {
-		m.ShowNote(m.T("the vote is closed")) // their screen was behind the presenter's
+		m.Status.ShowNote(m.T("the vote is closed")) // their screen was behind the presenter's
 		return
 	}
 	g.saveVote()
-	m.ShowNote(lessons.DescribeAnswer(m, w))
+	m.Status.ShowNote(lessons.DescribeAnswer(m, w))
 }
 
 // collectsAnswers reports whether the teacher gets a file with the guest's answers in a homework.
@@ -204,7 +204,7 @@ func (g *guest) Answered(m *screen.Model) {
 	case !w.Passed(w.Step) && g.hall.votes.cast(askedIn(w), g.number, w.Answers[w.Step]):
 		g.saveVote()
 	case g.hall.folder.Accepts():
-		m.ShowNote(m.T("you have seen the result, so your teacher does not get this answer"))
+		m.Status.ShowNote(m.T("you have seen the result, so your teacher does not get this answer"))
 	}
 }
 

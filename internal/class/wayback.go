@@ -123,7 +123,7 @@ func (h *Hall) giveAndReport(m *screen.Model, from, to int) {
 		err := h.GivePlace(from, to)
 		return func() {
 			if err != nil {
-				m.ShowFailure(err)
+				m.Status.ShowFailure(err)
 				return
 			}
 			m.ShowAnswer(m.F("student %d now has the place of student %d", to, from))

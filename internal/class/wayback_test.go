@@ -113,8 +113,8 @@ func TestAStudentReadsThatTheirWorkIsBeingRestored(t *testing.T) {
 			anna.Update(tea.KeyMsg{Type: tea.KeyEsc})
 		}
 	}
-	if anna.Top().State().Task.Moves != 1 {
-		t.Errorf("the attempt is %+v", anna.Top().State().Task)
+	if anna.Top().Viewer.State().Task.Moves != 1 {
+		t.Errorf("the attempt is %+v", anna.Top().Viewer.State().Task)
 	}
 }
 

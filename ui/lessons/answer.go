@@ -33,14 +33,14 @@ func (r *reader) refuseLateAnswer(m *screen.Model, option int) {
 		r.lateStep, r.lateDigits = r.walk.Step, 0
 	}
 	r.lateDigits |= lessonstate.ChoiceOf(option - 1)
-	m.ShowNote(m.F("%s; %s", r.describeClosed(m), m.F("%s again opens its view", m.KeyOf(keyaction.Answer(option)))))
+	m.Status.ShowNote(m.F("%s; %s", r.describeClosed(m), m.F("%s again opens its view", m.Keys.Of(keyaction.Answer(option)))))
 }
 
 // answer returns the action of a digit.
 func (r *reader) answer(option int, then screen.Action) screen.Action {
 	return func(m *screen.Model) {
 		if m.Role().Rights().OpenVote.Lesson != nil && !m.Mode().Traits().ReadOnly {
-			m.ShowError(m.F("an answer on your own copy is no vote; %s returns to the class", m.KeyOf(keyaction.Quit)))
+			m.Status.ShowError(m.F("an answer on your own copy is no vote; %s returns to the class", m.Keys.Of(keyaction.Quit)))
 			return
 		}
 		if !r.walk.TakesAnswer() {
@@ -48,17 +48,17 @@ func (r *reader) answer(option int, then screen.Action) screen.Action {
 			return
 		}
 		if r.walk.FollowsSlides && r.hasMoreText(m) {
-			m.ShowNote(m.T("the vote opens when the question is on the screen"))
+			m.Status.ShowNote(m.T("the vote opens when the question is on the screen"))
 			return
 		}
 		if n := len(r.walk.OpenQuestion().Options); option > n {
-			otherViews := m.F("%s and %s show other views", m.KeyOf(keyaction.PreviousView), m.KeyOf(keyaction.NextView))
-			m.ShowError(m.F("%s; %s", m.F("there is no answer %d; answers are 1 to %d", option, n), otherViews))
+			otherViews := m.F("%s and %s show other views", m.Keys.Of(keyaction.PreviousView), m.Keys.Of(keyaction.NextView))
+			m.Status.ShowError(m.F("%s; %s", m.F("there is no answer %d; answers are 1 to %d", option, n), otherViews))
 			return
 		}
 		r.walk.Choose(option - 1)
 		r.lateDigits = 0
-		m.ShowNote(m.F("%s; %s", DescribeAnswer(m, r.walk), m.F("%s shows what happens", m.KeyOf(keyaction.LessonNext))))
+		m.Status.ShowNote(m.F("%s; %s", DescribeAnswer(m, r.walk), m.F("%s shows what happens", m.Keys.Of(keyaction.LessonNext))))
 		then(m)
 	}
 }

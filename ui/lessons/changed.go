@@ -23,10 +23,10 @@ func modifiedAt(l *walkthrough.Lesson) time.Time {
 
 // noteChangedFile tells an author that the screen has an older text than their file.
 func (l *lessonMode) noteChangedFile(m *screen.Model) {
-	if l.modified.IsZero() || !m.Role().Rights().Files || m.Status().Error {
+	if l.modified.IsZero() || !m.Role().Rights().Files || m.Status.Current().Error {
 		return
 	}
 	if modifiedAt(l.walk.Lesson).After(l.modified) {
-		m.ShowNote(m.F("the file has changed; :walk %s loads it again", l.argument()))
+		m.Status.ShowNote(m.F("the file has changed; :walk %s loads it again", l.argument()))
 	}
 }

@@ -29,7 +29,7 @@ type library struct{ homework *walkthrough.Course }
 func courseOf(m *screen.Model) (*walkthrough.Course, *walkthrough.Progress) {
 	progress, err := m.Role().OpenProgress()
 	if err != nil {
-		m.ShowFailure(err)
+		m.Status.ShowFailure(err)
 	}
 	return walkthrough.Own(m.Code()), progress
 }
@@ -232,7 +232,7 @@ func (b library) Open(m *screen.Model, name string, step int, orFile bool) {
 		err = say.Errorf("walk: there is no lesson %q; lessons are %s", name, strings.Join(b.Names(m.Language), ", "))
 	}
 	if err != nil {
-		m.ShowFailure(err)
+		m.Status.ShowFailure(err)
 		return
 	}
 	openAt(m, Walk{Lesson: lesson, Course: course, Progress: progress}, step)
@@ -241,7 +241,7 @@ func (b library) Open(m *screen.Model, name string, step int, orFile bool) {
 // openAt is openFrom at a step, from 1. For 0, it opens the lesson where the reader has left it.
 func openAt(m *screen.Model, w Walk, step int) {
 	if step > len(w.Lesson.Steps) {
-		m.ShowFailure(say.Errorf("the lesson has the steps 1 to %d", len(w.Lesson.Steps)))
+		m.Status.ShowFailure(say.Errorf("the lesson has the steps 1 to %d", len(w.Lesson.Steps)))
 		return
 	}
 	if step > 0 {

@@ -64,7 +64,7 @@ func (s *lessonScreen) doExercise(lesson string, inputs []string) {
 		} else {
 			s.Press(input)
 		}
-		if s.M.Status().Error {
+		if s.M.Status.Current().Error {
 			s.failf("%s: %s fails", lesson, input)
 		}
 	}

@@ -16,7 +16,7 @@ type followedLesson struct{ reader }
 func Follow(m *screen.Model, follows screen.Mode, w *lessonstate.Walk, comeBack, answered screen.Action) {
 	l := &followedLesson{reader{Mode: follows, walk: w, comeBack: comeBack}}
 	l.supplyKeys(m, answered)
-	m.Supply(keyaction.LessonAgain, l.retryOnCopy, l.whyNoRetry)
+	m.Keys.Supply(keyaction.LessonAgain, l.retryOnCopy, l.whyNoRetry)
 	m.SwitchTo(l)
 }
 

@@ -18,7 +18,7 @@ import (
 func TestKeysWaitForTheEndOfAStep(t *testing.T) {
 	s := openLesson(t, 80, 24, small)
 	s.Send(screentest.Runes(" T"))
-	if got := strings.Join(s.M.State().Commands, "; "); got != "settle; until leader != 0; tick all" || !s.M.Away() {
+	if got := strings.Join(s.M.Viewer.State().Commands, "; "); got != "settle; until leader != 0; tick all" || !s.M.Away() {
 		t.Errorf("the commands are %q, free play %v; want the two of the step and then tick all in free play", got, s.M.Away())
 	}
 	s.Send(screentest.Runes("L "))
@@ -67,7 +67,7 @@ func TestEscStopsAStepOfALesson(t *testing.T) {
 	s.WaitUntilIdle(msgs)
 	s.SetMaxWait(time.Minute)
 	s.Status("", "stopped; ")
-	if got := s.M.State().Commands; len(got) > 1 || len(walkOf(s.M).Done) > 0 {
+	if got := s.M.Viewer.State().Commands; len(got) > 1 || len(walkOf(s.M).Done) > 0 {
 		t.Errorf("the commands %q have run and %d steps are done, want at most one command and no step", got, len(walkOf(s.M).Done))
 	}
 	s.Press("L")
@@ -84,7 +84,7 @@ func TestACommandWithoutStepsDoesNotStartFreePlay(t *testing.T) {
 		s.Press(":", line, "enter", "esc")
 		s.at(1, true)
 	}
-	if n := len(s.M.State().Branches); n != 1 {
+	if n := len(s.M.Viewer.State().Branches); n != 1 {
 		t.Errorf("there are %d branches, want 1", n)
 	}
 	s.Do("put x 1")
@@ -103,8 +103,8 @@ func TestAnotherClusterOrFileStartsFreePlay(t *testing.T) {
 	s.Shows("free play")
 	s.Press("L", " ", " ", " ")
 	s.at(3, true)
-	if s.M.State().Branch.Name != "main" {
-		t.Errorf("the lesson goes on in the branch %s, want main", s.M.State().Branch.Name)
+	if s.M.Viewer.State().Branch.Name != "main" {
+		t.Errorf("the lesson goes on in the branch %s, want main", s.M.Viewer.State().Branch.Name)
 	}
 }
 

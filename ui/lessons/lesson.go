@@ -131,18 +131,18 @@ func newLessonMode(w Walk) *lessonMode {
 func (l *lessonMode) supplyKeys(m *screen.Model) {
 	l.reader.supplyKeys(m, l.noteAnswer, whyNotInLesson, l.whyBusyElsewhere)
 	l.supplyTaskKeys(m)
-	m.Supply(keyaction.LessonNext, l.next, whyNotInLesson, screen.WhyBusy, l.whyNoNextPage)
-	m.Caption(keyaction.LessonNext, l.nextHint)
-	m.Supply(keyaction.LessonBack, l.back, whyNotInLesson, screen.WhyBusy)
-	m.Supply(keyaction.LessonReplay, l.replayStep, whyNotInLesson, screen.WhyBusy, l.whyNoReplay)
-	m.Supply(keyaction.LessonSteps, l.openSteps, screen.WhyBusy)
-	m.Supply(keyaction.Play, l.playOrPause, screen.WhyBusy)
-	m.Supply(keyaction.NextTick, l.nextTick, screen.WhyNoNextTick)
-	m.Supply(keyaction.Back, l.lookBack, screen.WhyBusy, screen.WhyNoOlder)
-	m.Supply(keyaction.Forward, l.lookForward, screen.WhyBusy)
+	m.Keys.Supply(keyaction.LessonNext, l.next, whyNotInLesson, screen.WhyBusy, l.whyNoNextPage)
+	m.Keys.Caption(keyaction.LessonNext, l.nextHint)
+	m.Keys.Supply(keyaction.LessonBack, l.back, whyNotInLesson, screen.WhyBusy)
+	m.Keys.Supply(keyaction.LessonReplay, l.replayStep, whyNotInLesson, screen.WhyBusy, l.whyNoReplay)
+	m.Keys.Supply(keyaction.LessonSteps, l.openSteps, screen.WhyBusy)
+	m.Keys.Supply(keyaction.Play, l.playOrPause, screen.WhyBusy)
+	m.Keys.Supply(keyaction.NextTick, l.nextTick, screen.WhyNoNextTick)
+	m.Keys.Supply(keyaction.Back, l.lookBack, screen.WhyBusy, screen.WhyNoOlder)
+	m.Keys.Supply(keyaction.Forward, l.lookForward, screen.WhyBusy)
 	if l.walk.Presents != nil {
-		m.Supply(keyaction.LessonPresentNext, l.orReturn(l.next), screen.WhyBusy)
-		m.Supply(keyaction.LessonPresentBack, l.orReturn(l.back), screen.WhyBusy)
+		m.Keys.Supply(keyaction.LessonPresentNext, l.orReturn(l.next), screen.WhyBusy)
+		m.Keys.Supply(keyaction.LessonPresentBack, l.orReturn(l.back), screen.WhyBusy)
 	}
 }
 
@@ -178,7 +178,7 @@ func (l *lessonMode) FirstKeys(m *screen.Model, ofLesson []frame.Hint) (keys []f
 		isHidden := func(h frame.Hint) bool { return h.Action != keyaction.LessonNext.Name() || l.awaitsFirstMove(m) }
 		keys = slices.DeleteFunc(keys, isHidden)
 		if m.Role().Rights().Presents && l.goesOnFromSolution() { // a slide can lack the row of the task's keys
-			keys = append(keys, frame.Hint{Key: m.KeyOf(keyaction.LessonSkip), Does: m.Within("key", "go on from the solution"), Action: keyaction.LessonSkip.Name()})
+			keys = append(keys, frame.Hint{Key: m.Keys.Of(keyaction.LessonSkip), Does: m.Within("key", "go on from the solution"), Action: keyaction.LessonSkip.Name()})
 		}
 		return append(keys, l.moveHints(m)...), false
 	}
@@ -190,10 +190,10 @@ func (l *lessonMode) FirstKeys(m *screen.Model, ofLesson []frame.Hint) (keys []f
 	}
 	if l.PlaysStep(m) || l.midStep(m) && l.walk.Presents != nil { // a reader has the keys of the lab
 		does := m.Within("key", "play")
-		if m.Plays() {
+		if m.Player.On() {
 			does = m.Within("key", "pause")
 		}
-		keys = slices.Insert(keys, min(1, len(keys)), frame.Hint{Key: m.KeyOf(keyaction.Play), Does: does, Action: keyaction.Play.Name()})
+		keys = slices.Insert(keys, min(1, len(keys)), frame.Hint{Key: m.Keys.Of(keyaction.Play), Does: does, Action: keyaction.Play.Name()})
 	}
 	if !m.Away() {
 		keys = append(keys, l.viewsHint(m)...)
@@ -239,7 +239,7 @@ func (l *lessonMode) begin(m *screen.Model) {
 	l.reach(m, first, func() {
 		m.ExplainLessonsVersion()
 		if whyNotFurther != "" {
-			m.ShowNote(whyNotFurther)
+			m.Status.ShowNote(whyNotFurther)
 		}
 		l.returnToOwnBranch(m)
 	})
@@ -262,11 +262,11 @@ func (l *lessonMode) walkTo(m *screen.Model, p lessonstate.Position) { l.reach(m
 // yet, one after another. Then it shows the step of the cluster that belongs to the position. It
 // calls itself after each command, until nothing is left to do.
 func (l *lessonMode) reach(m *screen.Model, p lessonstate.Position, then func()) {
-	if m.Refuse(screen.WhyBusy(m)) {
+	if m.Status.Refuse(screen.WhyBusy(m)) {
 		return
 	}
 	l.NoteMoves(m)
-	if _, why := l.limit(m, p); m.Refuse(why) {
+	if _, why := l.limit(m, p); m.Status.Refuse(why) {
 		return
 	}
 	m.Pause()
@@ -276,7 +276,7 @@ func (l *lessonMode) reach(m *screen.Model, p lessonstate.Position, then func())
 	w.CatchUp(p)
 	where, reached := w.Place(p)
 	line := fmt.Sprintf("goto %d", where.At)
-	if where.Branch != m.State().Branch.Name {
+	if where.Branch != m.Viewer.State().Branch.Name {
 		line = "branch " + where.Branch
 	}
 	switch {
@@ -286,7 +286,7 @@ func (l *lessonMode) reach(m *screen.Model, p lessonstate.Position, then func())
 				l.stopLesson(m, out, 0)
 				return
 			}
-			m.ClearStatus()
+			m.Status.Clear()
 			l.reach(m, p, then)
 		}, session.OfLesson)
 	case !reached:
@@ -307,12 +307,12 @@ func (l *lessonMode) arrive(m *screen.Model, p lessonstate.Position) {
 	l.hasWarned = false
 	w.NoteArrival()
 	l.noteHeader(m)
-	if !m.Status().Error {
-		m.ClearStatus() // the last command can be a check
+	if !m.Status.Current().Error {
+		m.Status.Clear() // the last command can be a check
 	}
 	l.showStepView(m)
-	if closed := w.Lesson.Steps[max(p.Step-1, 0)]; closed.ClosedBy > 0 && p == w.Beginning(p.Step) && !m.Status().Error {
-		m.ShowNote(l.describeClosedSteps(m, closed.ClosedBy-1))
+	if closed := w.Lesson.Steps[max(p.Step-1, 0)]; closed.ClosedBy > 0 && p == w.Beginning(p.Step) && !m.Status.Current().Error {
+		m.Status.ShowNote(l.describeClosedSteps(m, closed.ClosedBy-1))
 	}
 	l.noteChangedFile(m)
 	if l.linked == nil {
@@ -327,7 +327,7 @@ func (l *lessonMode) runLines(m *screen.Model, lines []script.Line, printed []st
 	w := l.walk
 	if len(lines) == 0 {
 		if err := w.Reached(here(m), shownView(m), printed); err != nil {
-			m.ShowError(m.Say(err))
+			m.Status.ShowError(m.Say(err))
 		}
 		then()
 		return
@@ -368,9 +368,9 @@ func (l *lessonMode) stopLesson(m *screen.Model, out screen.Outcome, left int) {
 	case !errors.Is(out.Err, cmdrunner.ErrStopped):
 		m.Fail(out, left)
 	case m.Away():
-		m.ShowNote(m.F("stopped; %s returns to the lesson", m.KeyOf(keyaction.LessonSteps)))
+		m.Status.ShowNote(m.F("stopped; %s returns to the lesson", m.Keys.Of(keyaction.LessonSteps)))
 	default:
-		m.ShowNote(m.T("stopped; nothing has changed"))
+		m.Status.ShowNote(m.T("stopped; nothing has changed"))
 	}
 }
 
@@ -390,7 +390,7 @@ func (l *lessonMode) Shelve() screen.Action {
 	}
 	return func(m *screen.Model) {
 		m.SwitchTo(l)
-		l.noteCuts(m.State().Branches)
+		l.noteCuts(m.Viewer.State().Branches)
 		if l.attempted != nil { // a file does not have them
 			l.needed = l.neededActions(m, l.attempted)
 		}
@@ -408,15 +408,17 @@ func (l *lessonMode) Shelve() screen.Action {
 func (l *lessonMode) showStepView(m *screen.Model) {
 	looks, isNamed := l.walk.Picture()
 	if shown := (walkthrough.Look{View: looks.View, Zoom: looks.Zoom}); isNamed || shown != l.shownView {
-		m.ShowNamed(looks.View, looks.Zoom)
+		if m.Viewer.SetView(looks.View) {
+			m.Viewer.ShowPage(m.Viewer.Page(), looks.Zoom)
+		}
 		l.shownView = shown
 	}
 	s := l.walk.Current()
 	if s == nil {
 		return
 	}
-	m.ShowTicks(l.walk.Detail().HasTicks())
-	m.PinNode(view.NodeID(looks.Node))
+	m.Viewer.ShowTicks(l.walk.Detail().HasTicks())
+	m.Viewer.PinNode(view.NodeID(looks.Node))
 	if s.Task != nil && s.Task == l.attempted && slices.Contains(l.needed, keyaction.ID(keyaction.ChangeLoop)) {
 		m.BeginLoop()
 	} else if s.Task == nil {
@@ -430,14 +432,14 @@ func (l *lessonMode) showStepView(m *screen.Model) {
 func (l *lessonMode) saveProgress(m *screen.Model) {
 	if err := l.walk.Save(); err != nil && !l.unsaved {
 		l.unsaved = true
-		m.ShowFailure(err)
+		m.Status.ShowFailure(err)
 	}
 }
 
 // here returns the shown place in the history of the cluster.
 func here(m *screen.Model) lessonstate.Location {
-	return lessonstate.Location{Branch: m.State().Branch.Name, At: m.At()}
+	return lessonstate.Location{Branch: m.Viewer.State().Branch.Name, At: m.Viewer.At()}
 }
 
 // shownView returns the cluster after the shown step.
-func shownView(m *screen.Model) *view.View { return &m.Step(m.At()).View }
+func shownView(m *screen.Model) *view.View { return &m.Viewer.Step(m.Viewer.At()).View }

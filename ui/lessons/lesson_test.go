@@ -86,7 +86,7 @@ func walkOf(m *screen.Model) *lessonstate.Walk { return m.Mode().Lesson() }
 func (s *lessonScreen) lesson() *lessonMode { return s.M.Mode().(*lessonMode) }
 
 // newest returns the number of the newest step of the branch. A frame can hide that step.
-func (s *lessonScreen) newest() int { return s.M.State().Branch.Newest }
+func (s *lessonScreen) newest() int { return s.M.Viewer.State().Branch.Newest }
 
 // zoomed reports whether one pane fills the view.
 func (s *lessonScreen) zoomed() bool { return s.M.Frame().Zoom != frame.NoPane }
@@ -138,8 +138,8 @@ func TestALessonGoesFromStepToStep(t *testing.T) {
 	s.at(3, true)
 	s.Press(" ", " ")
 	s.at(4, true)
-	if len(s.M.State().Branches) != 2 || s.M.State().Settings.Seed != 2 {
-		t.Errorf("the step has not started its own cluster with seed 2: seed %d, branches %+v", s.M.State().Settings.Seed, s.M.State().Branches)
+	if len(s.M.Viewer.State().Branches) != 2 || s.M.Viewer.State().Settings.Seed != 2 {
+		t.Errorf("the step has not started its own cluster with seed 2: seed %d, branches %+v", s.M.Viewer.State().Settings.Seed, s.M.Viewer.State().Branches)
 	}
 	s.Press(" ")
 	s.at(5, false)
@@ -169,7 +169,7 @@ func TestOpenQuestionsDoNotShowTheirAnswers(t *testing.T) {
 				}
 				s.Send(func() { s.lesson().walkTo(s.M, walkOf(s.M).Beginning(i)) })
 				s.at(i+1, false)
-				if s.M.At() == 0 {
+				if s.M.Viewer.At() == 0 {
 					t.Errorf("step %d asks above a cluster in which nothing has happened", i+1)
 				}
 				for _, check := range []string{"expect ", "▶ violated", "recovery", "! breach"} {
@@ -223,15 +223,15 @@ func TestANewClusterStartsBeforeItsStepRuns(t *testing.T) {
 	s := openLesson(t, 80, 24, small)
 	s.Press("L", "down", "down", "down", "enter")
 	s.at(4, false)
-	if s.M.State().Settings.Seed != 2 || s.M.At() != 0 {
-		t.Errorf("the screen shows step %d of the cluster with seed %d, want step 0 with seed 2", s.M.At(), s.M.State().Settings.Seed)
+	if s.M.Viewer.State().Settings.Seed != 2 || s.M.Viewer.At() != 0 {
+		t.Errorf("the screen shows step %d of the cluster with seed %d, want step 0 with seed 2", s.M.Viewer.At(), s.M.Viewer.State().Settings.Seed)
 	}
 	s.Resize(120, 35)
 	s.Press("z")
 	s.Shows("lesson · seed 2") // and not the name of the lesson's branch
 	s.Press("backspace")
 	s.at(3, true)
-	if s.M.State().Settings.Seed != 1 {
+	if s.M.Viewer.State().Settings.Seed != 1 {
 		t.Error("the step before it does not show its own cluster")
 	}
 }
@@ -262,15 +262,15 @@ func TestALessonRunsEachStepOnlyOnce(t *testing.T) {
 		s.Press("backspace")
 		s.at(p.step, p.ran)
 	}
-	if s.M.At() != 0 || shownView(s.M).Leader() != 0 {
-		t.Errorf("at the beginning of the lesson, the screen shows step %d with the leader n%d, want step 0 without a leader", s.M.At(), shownView(s.M).Leader())
+	if s.M.Viewer.At() != 0 || shownView(s.M).Leader() != 0 {
+		t.Errorf("at the beginning of the lesson, the screen shows step %d with the leader n%d, want step 0 without a leader", s.M.Viewer.At(), shownView(s.M).Leader())
 	}
 	s.Press("backspace")
 	s.Status("", "this is the first step")
 	s.Press(" ", " ", " ", " ")
 	s.at(3, true)
-	if s.newest() != newest || s.M.At() != newest || len(s.M.State().Branches) != 1 {
-		t.Errorf("the screen shows step %d of %d, want %d as before; there are %d branches, want 1", s.M.At(), s.newest(), newest, len(s.M.State().Branches))
+	if s.newest() != newest || s.M.Viewer.At() != newest || len(s.M.Viewer.State().Branches) != 1 {
+		t.Errorf("the screen shows step %d of %d, want %d as before; there are %d branches, want 1", s.M.Viewer.At(), s.newest(), newest, len(s.M.Viewer.State().Branches))
 	}
 }
 
@@ -279,7 +279,7 @@ func TestTheReaderReturnsFromFreePlay(t *testing.T) {
 	s.Press(" ")
 	at := here(s.M)
 	s.Press("T")
-	if !s.M.Away() || s.M.State().Branch.Name == at.Branch {
+	if !s.M.Away() || s.M.Viewer.State().Branch.Name == at.Branch {
 		t.Errorf("the reader's command runs on the branch of the lesson: %+v", here(s.M))
 	}
 	s.Shows("free play", "L returns", "L return")
@@ -358,8 +358,8 @@ func TestABreakpointStopsFreePlayButNotTheLesson(t *testing.T) {
 	s.at(1, true)
 	s.Press("backspace")
 	s.Do("settle", "until leader != 0")
-	if !s.M.Status().Paused {
-		t.Errorf("the breakpoint does not stop free play: status %+v", s.M.Status())
+	if !s.M.Status.Current().Paused {
+		t.Errorf("the breakpoint does not stop free play: status %+v", s.M.Status.Current())
 	}
 }
 
@@ -382,8 +382,8 @@ func TestAnUnexpectedViolationStopsALesson(t *testing.T) {
 	violating := "violate apply-before-commit on 1\ncampaign 1\nsettle\nisolate 1\nput x 1 via 1\nsettle\ncrash 1\ncampaign 2\nsettle\nput x 2 via 2\nsettle"
 	s := openLesson(t, 120, 40, strings.Replace(small, "until leader != 0\nshow messages", violating, 1))
 	s.Press(" ")
-	if !s.M.Away() || !strings.HasPrefix(s.M.Status().Note, "small.md:") || !strings.Contains(s.M.Status().Note, "is violated") {
-		t.Errorf("the violations %v do not stop the lesson: free play %v, status %+v", shownView(s.M).Violations, s.M.Away(), s.M.Status())
+	if !s.M.Away() || !strings.HasPrefix(s.M.Status.Current().Note, "small.md:") || !strings.Contains(s.M.Status.Current().Note, "is violated") {
+		t.Errorf("the violations %v do not stop the lesson: free play %v, status %+v", shownView(s.M).Violations, s.M.Away(), s.M.Status.Current())
 	}
 	expected := openLesson(t, 120, 40, strings.Replace(small, "until leader != 0\nshow messages", violating+"\nsettle\nsettle\nviolated state-machine-safety\nviolated durability", 1))
 	expected.Press(" ")
@@ -524,8 +524,8 @@ func TestTheErrorOfUnsavedProgressIsShownOnce(t *testing.T) {
 	s.lesson().unsaved = false
 	s.lesson().saveProgress(s.M)
 	s.Status("", "your progress is not saved: ")
-	if s.Press("2"); strings.Contains(s.M.View(), "not saved") || s.M.Status().Error {
-		t.Errorf("the error is shown again: status %+v", s.M.Status())
+	if s.Press("2"); strings.Contains(s.M.View(), "not saved") || s.M.Status.Current().Error {
+		t.Errorf("the error is shown again: status %+v", s.M.Status.Current())
 	}
 	s.lesson().saveProgress(s.M)
 	s.Status("", "you chose answer 2; space shows what happens")

@@ -59,7 +59,7 @@ func TestATeacherCanLinkTheirOwnLesson(t *testing.T) {
 	p.Shows("2 of 2: Then") // the progress belongs to the text
 	p.Enter("save mine.raft")
 	if _, err := os.Stat("mine.raft"); err != nil {
-		t.Errorf("the reader cannot save: %s", p.M.Status().Note)
+		t.Errorf("the reader cannot save: %s", p.M.Status.Current().Note)
 	}
 }
 
@@ -67,8 +67,8 @@ func TestALessonInALinkHasTheLimitsOfASession(t *testing.T) {
 	labtest.OnlyLong(t)
 	p := openAtHome(t, 120, 40)
 	p.Enter("open " + testPage + "#" + screentest.LessonLink(screentest.OwnLesson("run 100000")) + "&step=2&ran=1")
-	if note := p.M.Status().Note; !strings.Contains(note, "has 50000 steps, and no more are allowed") {
-		t.Errorf("at step %d: %s", p.M.At(), note)
+	if note := p.M.Status.Current().Note; !strings.Contains(note, "has 50000 steps, and no more are allowed") {
+		t.Errorf("at step %d: %s", p.M.Viewer.At(), note)
 	}
 }
 

@@ -236,7 +236,7 @@ func TestNothingIsCutOffWhileAStepPlays(t *testing.T) {
 
 func (s *lessonScreen) checkEachStatus(p lessonstate.Passage) {
 	for at := p.From + 1; at <= p.To && !s.T.Failed(); at++ {
-		if len(s.M.Step(at).Events) == 0 {
+		if len(s.M.Viewer.Step(at).Events) == 0 {
 			continue
 		}
 		s.Send(func() { s.lesson().showInStep(s.M, at) })

@@ -40,7 +40,7 @@ func (s *lessonScreen) untilNextStep() time.Duration {
 // watch lets the timers of a step fire until it has played. It returns the shown steps of the cluster, and their time.
 func (s *lessonScreen) watch() (shown []int, took time.Duration) {
 	for s.lesson().PlaysStep(s.M) {
-		shown, took = append(shown, s.M.At()), took+s.untilNextStep()
+		shown, took = append(shown, s.M.Viewer.At()), took+s.untilNextStep()
 		s.PlayNext()
 	}
 	return shown, took
@@ -63,9 +63,9 @@ func TestAStepPlaysBeforeItsResultIsShown(t *testing.T) {
 
 func TestTheSetupOfAStepDoesNotPlay(t *testing.T) {
 	s := openPlaying(t, strings.Replace(small, "settle\nuntil", "settle\n---\nuntil", 1))
-	afterSetup := s.M.At()
-	if s.M.Plays() || afterSetup == 0 {
-		t.Fatalf("the lesson opens at step %d, playing %t; want it still, after its setup", afterSetup, s.M.Plays())
+	afterSetup := s.M.Viewer.At()
+	if s.M.Player.On() || afterSetup == 0 {
+		t.Fatalf("the lesson opens at step %d, playing %t; want it still, after its setup", afterSetup, s.M.Player.On())
 	}
 	s.Press(" ")
 	if shown, _ := s.watch(); shown[0] != afterSetup+1 {
@@ -85,11 +85,11 @@ func TestSpaceGoesToTheEndOfAStepThatPlays(t *testing.T) {
 func TestAStepPlaysAgainWithItsResult(t *testing.T) {
 	s := openPlaying(t, small)
 	s.Press(" ", " ")
-	end := s.M.At()
+	end := s.M.Viewer.At()
 	s.Press("@")
 	s.Shows("It leads term 2.", "▶ playing", "no leader")
-	if shown, _ := s.watch(); shown[0] != 0 || s.M.At() != end || s.newest() != end {
-		t.Errorf("the replay goes from step %d to %d of %d, want from 0 to %d", shown[0], s.M.At(), s.newest(), end)
+	if shown, _ := s.watch(); shown[0] != 0 || s.M.Viewer.At() != end || s.newest() != end {
+		t.Errorf("the replay goes from step %d to %d of %d, want from 0 to %d", shown[0], s.M.Viewer.At(), s.newest(), end)
 	}
 
 	s = openLesson(t, 80, 24, small)
@@ -100,8 +100,8 @@ func TestAStepPlaysAgainWithItsResult(t *testing.T) {
 func TestTheArrowsLookAtAPausedStepAndThenGoOn(t *testing.T) {
 	s := openPlaying(t, small)
 	s.Press("right", "P")
-	if s.M.At() != 1 || s.M.Plays() {
-		t.Fatalf("→ shows step %d, playing %t; want step 1, paused", s.M.At(), s.M.Plays())
+	if s.M.Viewer.At() != 1 || s.M.Player.On() {
+		t.Fatalf("→ shows step %d, playing %t; want step 1, paused", s.M.Viewer.At(), s.M.Player.On())
 	}
 	s.Press("left", "left")
 	s.at(1, true)
@@ -112,7 +112,7 @@ func TestTheArrowsLookAtAPausedStepAndThenGoOn(t *testing.T) {
 	s.Shows("It leads term 2.")
 	s.Press(" ", " ", " ", " ")
 	s.at(3, true)
-	for range s.M.At() {
+	for range s.M.Viewer.At() {
 		s.Press("left")
 	}
 	s.at(3, true)
@@ -124,7 +124,7 @@ func TestTheArrowsLookAtAPausedStepAndThenGoOn(t *testing.T) {
 func TestPPlaysFreelyOnlyAfterTheEndOfTheStep(t *testing.T) {
 	s := openPlaying(t, small)
 	s.Press("P", "P")
-	if !s.lesson().midStep(s.M) || s.M.Plays() {
+	if !s.lesson().midStep(s.M) || s.M.Player.On() {
 		t.Fatalf("P and P do not pause in the step:\n%s", s.M.View())
 	}
 	s.Press("P")
@@ -184,7 +184,7 @@ func TestPlayingChangesNothing(t *testing.T) {
 // state returns what must not depend on motion.
 func (s *lessonScreen) state() []any {
 	m, f := s.M, s.M.Frame()
-	return []any{walkOf(m).Position, walkOf(m).Done, here(m), s.newest(), m.State().Commands, len(m.State().Branches),
+	return []any{walkOf(m).Position, walkOf(m).Done, here(m), s.newest(), m.Viewer.State().Commands, len(m.Viewer.State().Branches),
 		f.Page, f.Selected, s.progress.Of(walkOf(m).Lesson)}
 }
 
@@ -227,7 +227,7 @@ func (s *lessonScreen) checkPace() {
 	}
 	mustBeSeen := []view.EventKind{view.RoleChanged, view.Voted, view.Refused, view.Dropped, view.Crashed, view.Stopped, view.Violated}
 	for at := p.From + 1; at < p.To; at++ {
-		for _, e := range s.M.Step(at).Events {
+		for _, e := range s.M.Viewer.Step(at).Events {
 			if slices.Contains(mustBeSeen, e.Kind) && stays[at] < noticeable {
 				s.T.Errorf("step %d shows %q for %v", walkOf(s.M).Step+1, e, stays[at])
 			}
@@ -257,7 +257,7 @@ func TestTheStatusRowNamesTheLatestEventOfAStepThatPlays(t *testing.T) {
 	for s.lesson().PlaysStep(s.M) {
 		named = append(named, s.M.Frame().Status.Note)
 		if rows := s.M.Layout().Status.H; rows != 1 {
-			t.Errorf("at step %d, the status has %d rows", s.M.At(), rows)
+			t.Errorf("at step %d, the status has %d rows", s.M.Viewer.At(), rows)
 		}
 		s.PlayNext()
 	}
@@ -289,7 +289,7 @@ func TestTheStatusRowDoesNotNameTheFaultThatAReaderMustFind(t *testing.T) {
 	s := openCourseAt(t, "find-the-bug", 2)
 	for s.startStep(); s.lesson().PlaysStep(s.M); s.PlayNext() {
 		if note := s.M.Frame().Status.Note; strings.Contains(note, "forget-hardstate") || strings.Contains(note, "breached") {
-			t.Errorf("at step %d, the status row has %q", s.M.At(), note)
+			t.Errorf("at step %d, the status row has %q", s.M.Viewer.At(), note)
 		}
 	}
 }
@@ -298,8 +298,8 @@ func TestTheFilesFollowAStepThatPlays(t *testing.T) {
 	s := openCourseAt(t, "crash", 8)
 	s.Press(" ") // the question asks for an answer first
 	for s.startStep(); s.lesson().PlaysStep(s.M); s.PlayNext() {
-		if got := s.M.Frame().Disk.Step; got != s.M.At() {
-			t.Fatalf("at step %d, the screen has the files of step %d", s.M.At(), got)
+		if got := s.M.Frame().Disk.Step; got != s.M.Viewer.At() {
+			t.Fatalf("at step %d, the screen has the files of step %d", s.M.Viewer.At(), got)
 		}
 	}
 }
@@ -309,9 +309,9 @@ func TestEventsPassSlowlyAndHeartbeatsQuickly(t *testing.T) {
 	s.Press(" ")
 	var total, elected, idle time.Duration
 	for s.lesson().PlaysStep(s.M) {
-		stay, step := s.untilNextStep(), s.M.Step(s.M.At())
+		stay, step := s.untilNextStep(), s.M.Viewer.Step(s.M.Viewer.At())
 		total += stay
-		if step.Leader() != 0 && s.M.Step(s.M.At()-1).Leader() == 0 {
+		if step.Leader() != 0 && s.M.Viewer.Step(s.M.Viewer.At()-1).Leader() == 0 {
 			elected = stay
 		}
 		if step.Tick > 20 {
@@ -320,7 +320,7 @@ func TestEventsPassSlowlyAndHeartbeatsQuickly(t *testing.T) {
 		s.PlayNext()
 	}
 	if total < 3*time.Second || total > 8*time.Second || elected < 150*time.Millisecond || idle > time.Second {
-		t.Errorf("%d steps play for %v; the new leader is shown for %v, and the heartbeats for %v", s.M.At(), total, elected, idle)
+		t.Errorf("%d steps play for %v; the new leader is shown for %v, and the heartbeats for %v", s.M.Viewer.At(), total, elected, idle)
 	}
 }
 
@@ -331,11 +331,11 @@ func TestMessagesTravelWhileAStepPlays(t *testing.T) {
 	for s.lesson().PlaysStep(s.M) {
 		due, _ := s.PlayerTimer()
 		s.Update(due) // PlayNext would end the motion
-		if s.M.Step(s.M.At()).Kind != view.KindDeliver {
+		if s.M.Viewer.Step(s.M.Viewer.At()).Kind != view.KindDeliver {
 			continue
 		}
 		if deliveries++; s.M.Frame().Motion == 0 && !s.M.Layout().Panes[frame.MessagesPane].Empty() {
-			t.Errorf("the message of step %d does not move", s.M.At())
+			t.Errorf("the message of step %d does not move", s.M.Viewer.At())
 		}
 	}
 	if deliveries != 3 {

@@ -44,10 +44,10 @@ func adviseFont(m *screen.Model) string {
 
 // mentionFont shows the advice about the font once, as soon as the status row is free.
 func (l *lessonMode) mentionFont(m *screen.Model) {
-	isAtRest := !m.Busy() && !m.Plays() && !l.walk.Running && m.Status().Note == ""
+	isAtRest := !m.Busy() && !m.Player.On() && !l.walk.Running && m.Status.Current().Note == ""
 	if l.walk.Presents != nil && !l.hasMentionedFont && isAtRest && adviseFont(m) != "" {
 		l.hasMentionedFont = true
-		m.ShowNote(adviseFont(m))
+		m.Status.ShowNote(adviseFont(m))
 	}
 }
 

@@ -40,7 +40,7 @@ func (l *lessonMode) noteCuts(branches []session.Branch) {
 // because an attempt allows none.
 func (l *lessonMode) restart(m *screen.Model) {
 	l.walk.Forget()
-	oldest := m.State().Branches[0]
+	oldest := m.Viewer.State().Branches[0]
 	begin := func(out screen.Outcome) {
 		if out.Err != nil {
 			l.walk.Begin(here(m))
@@ -62,7 +62,7 @@ func (l *lessonMode) restart(m *screen.Model) {
 func (l *lessonMode) returnToOwnBranch(m *screen.Model) {
 	if name := l.ownBranch; name != "" {
 		l.ownBranch = ""
-		m.Begin("branch "+name, func(screen.Outcome) { m.ClearStatus() })
+		m.Begin("branch "+name, func(screen.Outcome) { m.Status.Clear() })
 	}
 }
 

@@ -54,10 +54,10 @@ func TestALateAnswerOpensItsViewOnlyIfItIsPressedAgain(t *testing.T) {
 		s.Press("1", " ")
 		page := s.M.Frame().Page
 		s.Press("2")
-		if s.M.Frame().Page != page || walkOf(s.M).Answers[2] != lessonstate.ChoiceOf(0) || !strings.Contains(s.M.Status().Note, "the question is closed") {
+		if s.M.Frame().Page != page || walkOf(s.M).Answers[2] != lessonstate.ChoiceOf(0) || !strings.Contains(s.M.Status.Current().Note, "the question is closed") {
 			s.failf("the digit has done something else")
 		}
-		if s.Press("1"); !strings.Contains(s.M.Status().Note, "1 again") {
+		if s.Press("1"); !strings.Contains(s.M.Status.Current().Note, "1 again") {
 			s.failf("another option has opened its view at once")
 		}
 		if s.Press("2"); s.M.Frame().Page != frame.ReadyPage {

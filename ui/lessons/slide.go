@@ -31,7 +31,7 @@ func HasMoreText(m *screen.Model) bool {
 }
 
 func (r *reader) showClick(m *screen.Model, click int) {
-	m.ClearStatus()
+	m.Status.Clear()
 	r.walk.Click, r.walk.Scroll = click, 0
 }
 

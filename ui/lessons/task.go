@@ -48,7 +48,7 @@ func (l *lessonMode) enterTask(m *screen.Model, p lessonstate.Position, then fun
 	}
 	task := w.Lesson.Steps[p.Step].Task
 	entered := func(out screen.Outcome) {
-		w.Attempt.Standing, w.Attempt.Held = m.State().Task, m.State().Held
+		w.Attempt.Standing, w.Attempt.Held = m.Viewer.State().Task, m.Viewer.State().Held
 		if out.Err != nil {
 			m.Fail(out, 0)
 		}
@@ -81,9 +81,9 @@ func (l *lessonMode) NoteMoves(m *screen.Model) {
 	if l.walk.OpenTask() == nil || l.walk.Task() != l.attempted {
 		return
 	}
-	a, now := &l.walk.Attempt, m.State().Task
+	a, now := &l.walk.Attempt, m.Viewer.State().Task
 	before := a.Standing
-	a.Held = m.State().Held
+	a.Held = m.Viewer.State().Held
 	if now != before || here(m) != l.searchedAt {
 		a.Searched, a.Move = false, ""
 	}
@@ -92,7 +92,7 @@ func (l *lessonMode) NoteMoves(m *screen.Model) {
 	}
 	a.Standing, a.Student, l.walk.Scroll = now, 0, 0
 	if now.Reached && !before.Reached {
-		l.stepped = !m.Plays() && command.SpecOf(m.Status().Line).Does(command.RunsSteps)
+		l.stepped = !m.Player.On() && command.SpecOf(m.Status.Current().Line).Does(command.RunsSteps)
 		m.Pause()
 		l.saveProgress(m)
 		l.suggestSave(m)
@@ -105,8 +105,8 @@ func (l *lessonMode) NoteMoves(m *screen.Model) {
 
 // suggestSave tells a student who works at home that their moves are not kept.
 func (l *lessonMode) suggestSave(m *screen.Model) {
-	if m.MayBeHomework() && !m.Status().Error { // a violation is more important
-		m.ShowNote(m.T("to keep your moves, for example as homework, type :save FILE now"))
+	if m.MayBeHomework() && !m.Status.Current().Error { // a violation is more important
+		m.Status.ShowNote(m.T("to keep your moves, for example as homework, type :save FILE now"))
 	}
 }
 
@@ -115,7 +115,7 @@ func (l *lessonMode) hint(m *screen.Model) {
 	l.NoteMoves(m) // keys can come in one message
 	a := &l.walk.Attempt
 	m.Pause()
-	m.ClearStatus()
+	m.Status.Clear()
 	l.walk.Scroll = 0
 	if a.Move == "" {
 		l.walk.Header().Hints++
@@ -152,7 +152,7 @@ func (l *lessonMode) searchMove(m *screen.Model) {
 			m.Fail(out, 0)
 			return
 		}
-		m.ClearStatus()
+		m.Status.Clear()
 		l.searchedAt = here(m)
 		l.walk.Attempt.Searched, l.walk.Attempt.Move = true, move
 	})
@@ -162,7 +162,7 @@ func (l *lessonMode) searchMove(m *screen.Model) {
 func (l *lessonMode) startAgain(m *screen.Model, then func()) {
 	w := l.walk
 	l.discards = true
-	m.ClearStatus()
+	m.Status.Clear()
 	l.reach(m, w.Beginning(w.Step), then)
 }
 
@@ -186,7 +186,7 @@ func (l *lessonMode) askForSolution(m *screen.Model) {
 
 // playSolution plays a withheld solution as an attempt. That solves the task, which opens the steps that need it.
 func (l *lessonMode) playSolution(m *screen.Model) {
-	m.ClearStatus()
+	m.Status.Clear()
 	if w := l.walk; w.Lesson.Audience.Withholds {
 		w.Header().SawSolution = true
 		l.PlayMoves(m, strings.Join(w.Lesson.Whole().Steps[w.Step].ActsAfterSetup(), "\n"), 0)
@@ -203,7 +203,7 @@ func (l *lessonMode) leaveTask(m *screen.Model) {
 
 // turnTo is walkTo for a reader who may leave a task. A session has only one attempt, so another task discards its moves.
 func (l *lessonMode) turnTo(m *screen.Model, p lessonstate.Position) {
-	m.ClearStatus()
+	m.Status.Clear()
 	steps := l.walk.Lesson.Steps
 	opensTask := p.Step < len(steps) && steps[p.Step].Task != nil
 	leavesSolved := l.walk.OpenTask() != nil && l.walk.Attempt.Reached && p.Step > l.walk.Step
@@ -212,14 +212,14 @@ func (l *lessonMode) turnTo(m *screen.Model, p lessonstate.Position) {
 	case !risksMoves(m) && l.walk.EndsWithAttempt(p):
 		l.walkTo(m, p)
 	case !risksMoves(m) && leavesSolved && !opensTask:
-		l.reach(m, p, func() { m.ShowNote(m.T("this is the lesson's own cluster again, without your moves")) })
+		l.reach(m, p, func() { m.Status.ShowNote(m.T("this is the lesson's own cluster again, without your moves")) })
 	case risksMoves(m) && opensTask && !p.Ran && p.Step != l.attemptedStep():
 		askBeforeLoss(m, func(m *screen.Model) { l.walkTo(m, p) })
 	case !risksMoves(m) || p.Step == l.walk.Step || l.walk.OpenTask() == nil:
 		l.walkTo(m, p)
 	default:
 		note := m.F("step %d keeps your moves until you open another task or leave the lesson", l.walk.Step+1)
-		l.reach(m, p, func() { m.ShowNote(note) })
+		l.reach(m, p, func() { m.Status.ShowNote(note) })
 	}
 }
 
@@ -239,7 +239,7 @@ func askBeforeLoss(m *screen.Model, leave screen.Action) {
 // openOrAsk opens a lesson. If that closes another one in which the reader has worked, it asks first.
 func openOrAsk(m *screen.Model, w Walk) {
 	open := func(m *screen.Model) {
-		m.ClearStatus() // an old error must not return with this screen
+		m.Status.Clear() // an old error must not return with this screen
 		m.Open(Show(w))
 	}
 	replace := func(m *screen.Model) {
@@ -259,15 +259,15 @@ func openOrAsk(m *screen.Model, w Walk) {
 }
 
 func (l *lessonMode) PlayMoves(m *screen.Model, moves string, student int) {
-	if m.Refuse(cmp.Or(screen.WhyBusy(m), l.whyNoTask(m))) {
+	if m.Status.Refuse(cmp.Or(screen.WhyBusy(m), l.whyNoTask(m))) {
 		return
 	}
 	a := &l.walk.Attempt
 	play := func() {
-		a.Standing, a.Student = m.State().Task, student
-		m.ClearStatus()
+		a.Standing, a.Student = m.Viewer.State().Task, student
+		m.Status.Clear()
 		if !m.NoMotion() {
-			l.rewindStep(m, max(a.Start, m.Oldest()), true)
+			l.rewindStep(m, max(a.Start, m.Viewer.Oldest()), true)
 		}
 	}
 	l.startAgain(m, func() {

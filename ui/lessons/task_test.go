@@ -128,8 +128,8 @@ func TestMovesOfATaskAreTakenBack(t *testing.T) {
 	s.Do("campaign 2")
 	s.Press(strings.Repeat(" ", 60))
 	s.Shows("Solved in 2 moves")
-	if s.bestMoves() != 2 || len(s.M.State().Branches) != 2 {
-		t.Errorf("the progress has %d moves, and there are %d branches", s.bestMoves(), len(s.M.State().Branches))
+	if s.bestMoves() != 2 || len(s.M.Viewer.State().Branches) != 2 {
+		t.Errorf("the progress has %d moves, and there are %d branches", s.bestMoves(), len(s.M.Viewer.State().Branches))
 	}
 }
 
@@ -182,7 +182,7 @@ func TestEscInATaskShowsTheNewestMoveFirst(t *testing.T) {
 	s := openLesson(t, 80, 24, withTask)
 	s.Do("put x 1")
 	s.Press("left", "esc")
-	if s.M.Past() {
+	if s.M.Viewer.Past() {
 		t.Errorf("esc stays at an older step:\n%s", s.M.View())
 	}
 	s.Press("esc")

@@ -24,7 +24,7 @@ func (l *lessonMode) noteHeader(m *screen.Model) {
 // Header returns what "save" writes above a branch. If the lesson has played a solution there, the header
 // says so, because the file can earn a point with it. A solution in the setup of the task that the header names earns none.
 func (l *lessonMode) Header(m *screen.Model, b session.Branch) *grade.Header {
-	played, step := l.walk.SolutionsOn(b, m.State().Branches), l.walk.Step
+	played, step := l.walk.SolutionsOn(b, m.Viewer.State().Branches), l.walk.Step
 	if b.Name == l.walk.Attempt.Branch {
 		step = l.attemptedStep()
 	}
@@ -32,7 +32,7 @@ func (l *lessonMode) Header(m *screen.Model, b session.Branch) *grade.Header {
 		return &grade.Header{SawSolution: len(played) > 0}
 	}
 	beginning, _ := l.walk.Place(lessonstate.Position{Step: step})
-	inSetup := l.walk.SolutionsBefore(beginning, m.State().Branches)
+	inSetup := l.walk.SolutionsBefore(beginning, m.Viewer.State().Branches)
 	isBeyondSetup := func(task int) bool { return !slices.Contains(inSetup, task) }
 	h := *l.walk.HeaderOf(step)
 	h.SawSolution = h.SawSolution || slices.ContainsFunc(played, isBeyondSetup)

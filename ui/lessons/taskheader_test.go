@@ -133,8 +133,8 @@ func TestAFileWithTheLessonsSolutionSaysSo(t *testing.T) {
 			w := walkOf(s.M)
 			s.Send(func() { s.lesson().walkTo(s.M, w.Beginning(w.Lesson.Tasks()[0])) })
 			for _, line := range labtest.Lines(tt.lines) {
-				if s.enter(strings.Replace(line, "attempt", w.Attempt.Branch, 1)); s.M.Status().Error {
-					t.Fatalf("%s: %s", line, s.M.Status().Note)
+				if s.enter(strings.Replace(line, "attempt", w.Attempt.Branch, 1)); s.M.Status.Current().Error {
+					t.Fatalf("%s: %s", line, s.M.Status.Current().Note)
 				}
 			}
 			if h := grade.ReadHeader(s.savedFile()); h.SawSolution != tt.want {

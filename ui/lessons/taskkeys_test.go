@@ -121,7 +121,7 @@ func TestARefusedMoveSaysWhatTheTaskAllows(t *testing.T) {
 		s := openTask(t, l, l.Tasks()[0])
 		s.Lacks("campaign,")
 		s.Press(keys...)
-		if status := s.M.Status(); !status.Error || !strings.Contains(status.Note, "it allows put, campaign") {
+		if status := s.M.Status.Current(); !status.Error || !strings.Contains(status.Note, "it allows put, campaign") {
 			t.Errorf("after %v, the status is %+v", keys, status)
 		}
 		s.Shows("does not allow this command")
@@ -259,10 +259,10 @@ func TestAskingWhatBreaksIsNoMoveOfATask(t *testing.T) {
 	s.Press("!")
 	s.Shows("The loop lacks saveWAL.")
 	s.Press("L")
-	if s.Shows("! what breaks?"); s.M.State().Task.Moves != 0 {
+	if s.Shows("! what breaks?"); s.M.Viewer.State().Task.Moves != 0 {
 		t.Error("the question counts as a move")
 	}
-	if branches := s.M.State().Branches; strings.HasPrefix(branches[len(branches)-1].Name, "found") {
+	if branches := s.M.Viewer.State().Branches; strings.HasPrefix(branches[len(branches)-1].Name, "found") {
 		t.Errorf("the branch of the harm is left: %+v", branches)
 	}
 	s.Press(strings.Fields(keysOfTasks["loop 3"])...)
@@ -288,8 +288,8 @@ func TestTheLessonLoopShowsTheFailureOfEachTask(t *testing.T) {
 func TestTheSnapshotOfTheMenuObeysATask(t *testing.T) {
 	for forbidden, runs := range map[string]bool{"drop": true, "restart": false} {
 		s := openLesson(t, 80, 24, strings.Replace(withTask, "without=snapshot", "without="+forbidden, 1))
-		before := s.M.At()
-		if s.Press("f", "S"); (s.M.At() > before) != runs {
+		before := s.M.Viewer.At()
+		if s.Press("f", "S"); (s.M.Viewer.At() > before) != runs {
 			t.Errorf("without %s, the screen is\n%s", forbidden, s.M.View())
 		}
 	}
@@ -304,14 +304,14 @@ func TestSpaceMakesNoFirstMoveInATask(t *testing.T) {
 		if slices.Contains(bottomLine(s.M), "space") {
 			t.Errorf("%s offers space:\n%s", name, s.M.View())
 		}
-		at, selected := s.M.At(), s.M.Frame().Selected
+		at, selected := s.M.Viewer.At(), s.M.Frame().Selected
 		s.Press(" ", " ", " ")
-		if s.M.At() != at || s.M.Frame().Selected != selected || s.M.State().Task.Moves != 0 {
+		if s.M.Viewer.At() != at || s.M.Frame().Selected != selected || s.M.Viewer.State().Task.Moves != 0 {
 			t.Errorf("%s: space has changed the cluster or the node:\n%s", name, s.M.View())
 		}
 		s.Shows("this is a task", "X skips it")
-		if s.Press("right", " "); s.M.At() != at+2 {
-			t.Errorf("%s: after → and space, the step is %d, want %d", name, s.M.At(), at+2)
+		if s.Press("right", " "); s.M.Viewer.At() != at+2 {
+			t.Errorf("%s: after → and space, the step is %d, want %d", name, s.M.Viewer.At(), at+2)
 		}
 	}
 }
@@ -325,8 +325,8 @@ func TestATaskOffersAKeyThatStepsBeforeTheFirstMove(t *testing.T) {
 func TestSpaceGoesThroughTheSetupOfATask(t *testing.T) {
 	t.Parallel()
 	s := openLesson(t, 80, 24, withTask)
-	at := s.M.At()
-	if s.Press("left", " "); s.M.At() != at {
-		t.Errorf("the step is %d, want %d", s.M.At(), at)
+	at := s.M.Viewer.At()
+	if s.Press("left", " "); s.M.Viewer.At() != at {
+		t.Errorf("the step is %d, want %d", s.M.Viewer.At(), at)
 	}
 }

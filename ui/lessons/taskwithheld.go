@@ -27,7 +27,7 @@ func (r *reader) whyNoHint(m *screen.Model) string {
 // describeClosedSteps says how the reader opens the steps that need the solution of a task.
 func (r *reader) describeClosedSteps(m *screen.Model, task int) string {
 	if r.whyWithheld(m) == "" {
-		return m.F("the steps after step %d need its solution; %s shows it there", task+1, m.KeyOf(keyaction.LessonSolution))
+		return m.F("the steps after step %d need its solution; %s shows it there", task+1, m.Keys.Of(keyaction.LessonSolution))
 	}
 	return m.F("the steps after step %d would show its solution; solve the task first", task+1)
 }

@@ -13,7 +13,7 @@ import (
 // whyNotInLesson returns why the lesson cannot go on, "" if the reader has not left it.
 func whyNotInLesson(m *screen.Model) string {
 	if m.Away() {
-		return m.F("you have left the lesson; %s returns to it", m.KeyOf(keyaction.LessonSteps))
+		return m.F("you have left the lesson; %s returns to it", m.Keys.Of(keyaction.LessonSteps))
 	}
 	return ""
 }
@@ -24,19 +24,19 @@ func (l *lessonMode) urgeAnswer(m *screen.Model) bool {
 	w, lacksVotes := l.walk, m.Role().Rights().LacksVotes
 	if lacksVotes != nil && w.OpenQuestion() != nil && w.Urged != w.Step+1 && lacksVotes() {
 		w.Urged = w.Step + 1
-		m.ShowNote(m.F("nobody has voted yet; %s again shows the answer, and ends the vote", m.KeyOf(keyaction.LessonNext)))
+		m.Status.ShowNote(m.F("nobody has voted yet; %s again shows the answer, and ends the vote", m.Keys.Of(keyaction.LessonNext)))
 		return true
 	}
 	if !w.Urge() {
 		return false
 	}
 	if m.Touch() {
-		m.ShowNote(m.F("tap an answer; %s again runs the step without one", m.KeyOf(keyaction.LessonNext)))
+		m.Status.ShowNote(m.F("tap an answer; %s again runs the step without one", m.Keys.Of(keyaction.LessonNext)))
 		return true
 	}
 	last := keyaction.Answer(len(l.walk.Question().Options))
-	m.ShowNote(m.F("choose an answer with %s … %s; %s again runs the step without one",
-		m.KeyOf(keyaction.Answer(1)), m.KeyOf(last), m.KeyOf(keyaction.LessonNext)))
+	m.Status.ShowNote(m.F("choose an answer with %s … %s; %s again runs the step without one",
+		m.Keys.Of(keyaction.Answer(1)), m.Keys.Of(last), m.Keys.Of(keyaction.LessonNext)))
 	return true
 }
 
@@ -51,21 +51,21 @@ func (l *lessonMode) next(m *screen.Model) {
 	case w.OpenTask() != nil && w.Attempt.Reached:
 		l.leaveTask(m)
 	case l.awaitsFirstMove(m):
-		m.ShowNote(m.F("this is a task: the keys below solve it, %s gives a hint, and %s skips it",
-			m.KeyOf(keyaction.LessonHint), m.KeyOf(keyaction.LessonSkip)))
+		m.Status.ShowNote(m.F("this is a task: the keys below solve it, %s gives a hint, and %s skips it",
+			m.Keys.Of(keyaction.LessonHint), m.Keys.Of(keyaction.LessonSkip)))
 	case w.OpenTask() != nil:
 		l.passTask(m)
 	case l.midStep(m):
 		l.showInStep(m, w.Passage().To)
 	case l.beforeStep(m):
-		m.ClearStatus()
+		m.Status.Clear()
 		l.runStep(m)
 	case w.Current() != nil:
 		l.turnTo(m, w.Onward())
 	case w.EndedGroup() != "":
 		m.OpenCourse()
 	case w.Next() == nil:
-		m.ShowNote(m.F("this was the last lesson; %s quits", m.KeyOf(keyaction.Quit)))
+		m.Status.ShowNote(m.F("this was the last lesson; %s quits", m.Keys.Of(keyaction.Quit)))
 	default:
 		openFrom(m, Walk{Lesson: w.Next(), Course: w.Course, Progress: w.Progress, previous: w.Lesson.Whole()})
 	}
@@ -77,14 +77,14 @@ func (l *lessonMode) back(m *screen.Model) {
 	case click > 0 && !l.walk.Pending:
 		l.showClick(m, click-1)
 	case ok && l.walk.Presents != nil:
-		m.ClearStatus()
+		m.Status.Clear()
 		l.reach(m, p, func() { l.walk.Click = lessonstate.LastClick })
 	case ok:
 		l.turnTo(m, p)
 	case l.previous != nil && l.walk.Presents != nil:
 		openFrom(m, Walk{Lesson: l.previous, Course: l.walk.Course, linked: &lessonstate.Position{Step: len(l.previous.Steps)}})
 	default:
-		m.ShowNote(m.T("this is the first step"))
+		m.Status.ShowNote(m.T("this is the first step"))
 	}
 }
 
@@ -153,7 +153,7 @@ func (l *lessonMode) whyNoNextPage(m *screen.Model) string {
 // awaitsFirstMove reports whether a reader is at the start of a task. The key that has turned the pages then runs no step,
 // because the reader may press it out of habit.
 func (l *lessonMode) awaitsFirstMove(m *screen.Model) bool {
-	return l.walk.Presents == nil && l.AwaitsMove(m) && m.State().Task.Moves == 0
+	return l.walk.Presents == nil && l.AwaitsMove(m) && m.Viewer.State().Task.Moves == 0
 }
 
 // guardsSolution reports whether a slip of the remote control must not play the solution. In a class, each student would
@@ -171,12 +171,12 @@ func (l *lessonMode) passTask(m *screen.Model) {
 		l.leaveTask(m)
 	case l.goesOnFromSolution():
 		l.hasWarned = true
-		m.ShowNote(m.F("the next step builds on the solution; %s again shows it to everybody", m.KeyOf(keyaction.LessonNext)))
+		m.Status.ShowNote(m.F("the next step builds on the solution; %s again shows it to everybody", m.Keys.Of(keyaction.LessonNext)))
 	case l.walk.NextOpen() > l.walk.Step+1:
 		l.hasWarned = true
-		m.ShowNote(m.F("the next steps need the solution: %s shows it; %s again skips them", m.KeyOf(keyaction.LessonSolution), m.KeyOf(keyaction.LessonNext)))
+		m.Status.ShowNote(m.F("the next steps need the solution: %s shows it; %s again skips them", m.Keys.Of(keyaction.LessonSolution), m.Keys.Of(keyaction.LessonNext)))
 	default:
 		l.hasWarned = true
-		m.ShowNote(m.F("%s shows the solution to everybody; %s again goes on without it", m.KeyOf(keyaction.LessonSolution), m.KeyOf(keyaction.LessonNext)))
+		m.Status.ShowNote(m.F("%s shows the solution to everybody; %s again goes on without it", m.Keys.Of(keyaction.LessonSolution), m.Keys.Of(keyaction.LessonNext)))
 	}
 }

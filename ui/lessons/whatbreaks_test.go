@@ -28,7 +28,7 @@ func TestInATaskTheAnswerBlamesNoCallThatComesLater(t *testing.T) {
 		s := openTask(t, walkthrough.OwnLesson("en", "loop"), tt.step)
 		s.Do("loop all " + tt.loop)
 		s.Press("!")
-		if got := s.M.Status().Note; !strings.Contains(got, tt.want) {
+		if got := s.M.Status.Current().Note; !strings.Contains(got, tt.want) {
 			t.Errorf("step %d, %s: got %q, want %q", tt.step, tt.loop, got, tt.want)
 		}
 	}
@@ -39,7 +39,7 @@ func TestAnEarlyAdvanceIsNotBlamedForAMissingSnapshot(t *testing.T) {
 	s.Do("loop all advance append-storage publish send")
 	s.Press("!")
 	s.PlayToTheEnd()
-	if got := s.M.Status().Note; !strings.Contains(got, "a second time") {
+	if got := s.M.Status.Current().Note; !strings.Contains(got, "a second time") {
 		t.Errorf("the story is %q", got)
 	}
 }

@@ -114,7 +114,7 @@ func (p Picture) drawLesson(l *walkthrough.Lesson, withText, answers bool) (pict
 		}
 		if s.Task == nil || answers {
 			if h.goTo(h.Model, lessonstate.Position{Step: i, Ran: true}); len(h.walk.Done) <= i {
-				return nil, nil, errors.New(h.Status().Note)
+				return nil, nil, errors.New(h.Status.Current().Note)
 			}
 			results[i] = h.walk.Done[i]
 		}

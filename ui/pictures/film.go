@@ -64,17 +64,17 @@ func (p Picture) film(pace time.Duration, add func(*grid.Grid, time.Duration), b
 	begin(s.Name)
 	before, empty := 0, true
 	show := func(shownFor time.Duration) {
-		if h.At() < p.From {
+		if h.Viewer.At() < p.From {
 			return
 		}
-		if h.At() == before+1 {
+		if h.Viewer.At() == before+1 {
 			h.PlayMotion(shownFor, func() {
 				add(h.Draw(), player.MotionFrame)
 				shownFor -= player.MotionFrame
 			})
 		}
 		add(h.Draw(), shownFor)
-		before, empty = h.At(), false
+		before, empty = h.Viewer.At(), false
 	}
 	err = h.PlayScript(s, p.From, func(ended bool) {
 		if !ended {
@@ -85,8 +85,8 @@ func (p Picture) film(pace time.Duration, add func(*grid.Grid, time.Duration), b
 		show(pace)
 	})
 	if err == nil && empty {
-		if h.At() < p.From {
-			return say.Errorf("there is no step %d; the script ends at step %d", p.From, h.At())
+		if h.Viewer.At() < p.From {
+			return say.Errorf("there is no step %d; the script ends at step %d", p.From, h.Viewer.At())
 		}
 		show(pace)
 	}

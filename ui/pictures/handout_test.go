@@ -196,7 +196,7 @@ func TestPicturesForPaperNameNoKeys(t *testing.T) {
 			}
 			for _, view := range walkthrough.Views {
 				page, _ := frame.ParsePage(view)
-				h.ShowPage(page, false)
+				h.Viewer.ShowPage(page, false)
 				text := panesOf(h.Draw(), h.Layout(), false).Render(grid.Plain())
 				for _, key := range []string{"(R)", "(c)", "R restarts", " p writes", "s runs", "space runs", "R 重启", "（R）", "\ue000"} {
 					if strings.Contains(text, key) {

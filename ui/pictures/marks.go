@@ -68,7 +68,7 @@ func (h *headlessLesson) checkMarksAt(at lessonstate.Position) error {
 	h.goTo(h.Model, at)
 	w := h.walk
 	if w.Position != at {
-		return errors.New(h.Status().Note)
+		return errors.New(h.Status.Current().Note)
 	}
 	options := 0
 	if q := w.Question(); q != nil {

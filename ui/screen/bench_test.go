@@ -18,7 +18,7 @@ func busyScreen(t testing.TB, steps int) *screen {
 	t.Helper()
 	s := open(t, 200, 60, "cluster seed=1 nodes=9", "settle", "until leader != 0", "put key0 value")
 	s.M.palette = grid.NewPalette(paint.Dark, termenv.TrueColor)
-	for i := 1; s.M.trace.len < steps; i++ {
+	for i := 1; s.M.Viewer.Len() < steps; i++ {
 		s.Do(fmt.Sprintf("put key%d value%d", i%40, i), fmt.Sprintf("run %d", min(20_000, steps/4)))
 	}
 	s.Do("put x 1", "run 60", "put y 2")
@@ -55,7 +55,7 @@ func TestAViewAllocatesLittle(t *testing.T) {
 		t.Skip("the race detector allocates too")
 	}
 	s := busyScreen(t, 5000)
-	for _, line := range []string{"goto 4000", fmt.Sprintf("goto %d", s.M.trace.newest())} {
+	for _, line := range []string{"goto 4000", fmt.Sprintf("goto %d", s.M.Viewer.Newest())} {
 		s.Do(line)
 		for _, p := range frame.ViewNames() {
 			s.pressView(p)

@@ -17,14 +17,14 @@ import (
 
 func TestActingInThePastStartsABranch(t *testing.T) {
 	s := elected(t, 80, 24)
-	newest := s.M.trace.newest()
+	newest := s.M.Viewer.Newest()
 	s.Press("[")
 	s.Status("back 10", "P plays the recorded steps; a new command here starts a branch")
 	s.Shows("Cluster · seed 1 ─", fmt.Sprintf("◀ step %d of %d", newest-10, newest))
 	s.Press("T")
 	s.Status("tick all", fmt.Sprintf("branch-1 begins at step %d of main; B shows all branches", newest-10))
 	s.Shows("seed 1 · branch-1", fmt.Sprintf("step %d ", newest-7))
-	if s.M.Past() {
+	if s.M.Viewer.Past() {
 		t.Error("the newest step of the branch is not shown")
 	}
 	s.Do("branch main")
@@ -42,15 +42,15 @@ func TestActingInThePastStartsABranch(t *testing.T) {
 func TestAFileIsLoadedAsABranch(t *testing.T) {
 	s := elected(t, 80, 24)
 	s.Do("put x 1", "settle")
-	savedStep := s.M.trace.newest()
+	savedStep := s.M.Viewer.Newest()
 	file := command.Quote(filepath.Join(t.TempDir(), "won.raft"))
 	s.Do("save "+file, "crash 1")
 	s.Press("[")
 	s.Do("load " + file)
 	s.Shows("seed 1 · won", fmt.Sprintf("step %d ", savedStep))
-	if n := s.M.node(); !n.Up || s.M.Past() {
+	if n := s.M.Viewer.Node(); !n.Up || s.M.Viewer.Past() {
 		t.Errorf("step %d of %d is shown and %v is up: %v; want the newest step and a node that is up",
-			s.M.at, s.M.trace.newest(), n.ID, n.Up)
+			s.M.Viewer.At(), s.M.Viewer.Newest(), n.ID, n.Up)
 	}
 	s.Do("diff main won")
 	s.Shows("ticks without a working leader")
@@ -85,10 +85,10 @@ var doubleVote = []string{
 // TestAScriptStopsAtAViolation runs a script as `raftviz --script` does.
 func TestAScriptStopsAtAViolation(t *testing.T) {
 	s := open(t, 80, 24, append(doubleVote, "settle", "put x 1")...)
-	newest := s.M.trace.newest()
-	v := s.M.view().Violations[0]
-	if v.Steps[1] != newest || s.M.Past() {
-		t.Errorf("step %d of %d is shown, want step %d with the violation", s.M.at, newest, v.Steps[1])
+	newest := s.M.Viewer.Newest()
+	v := s.M.Viewer.View().Violations[0]
+	if v.Steps[1] != newest || s.M.Viewer.Past() {
+		t.Errorf("step %d of %d is shown, want step %d with the violation", s.M.Viewer.At(), newest, v.Steps[1])
 	}
 	s.Status("settle", v.Text.String())
 	s.Shows("✗ election-safety", "▮▮ paused", fmt.Sprintf("(steps %d and %d)", v.Steps[0], newest),
@@ -108,7 +108,7 @@ func TestAViolationPausesPlay(t *testing.T) {
 	}
 	s.Shows("▮▮ paused", "✗ election-safety", "n1 and n2 were both elected leader of term 3")
 	s.Do("step")
-	if s.M.Past() {
+	if s.M.Viewer.Past() {
 		t.Error("after the violation, the command step does not show a new step")
 	}
 }
@@ -116,7 +116,7 @@ func TestAViolationPausesPlay(t *testing.T) {
 // TestPlayingInThePastShowsTheRecordedSteps plays from an older step up to the newest one.
 func TestPlayingInThePastShowsTheRecordedSteps(t *testing.T) {
 	s := elected(t, 120, 40)
-	newest := s.M.trace.newest()
+	newest := s.M.Viewer.Newest()
 	s.Press("[", "P")
 	s.Status("forward", "")
 	s.Shows("seed 1 ", "▶ playing", fmt.Sprintf("◀ step %d of %d", newest-9, newest))
@@ -127,8 +127,8 @@ func TestPlayingInThePastShowsTheRecordedSteps(t *testing.T) {
 		s.PlayNext()
 	}
 	s.Status("", "this is the newest step; P runs new steps")
-	if s.M.Past() || s.M.play.On() || s.M.trace.newest() != newest || len(s.M.state.Branches) != 1 {
-		t.Errorf("step %d of %d is shown, want the newest, %d", s.M.at, s.M.trace.newest(), newest)
+	if s.M.Viewer.Past() || s.M.Player.On() || s.M.Viewer.Newest() != newest || len(s.M.Viewer.State().Branches) != 1 {
+		t.Errorf("step %d of %d is shown, want the newest, %d", s.M.Viewer.At(), s.M.Viewer.Newest(), newest)
 	}
 }
 
@@ -136,19 +136,19 @@ func TestPlayingInThePastShowsTheRecordedSteps(t *testing.T) {
 func TestTheKeysForStepsShowRecordedStepsInThePast(t *testing.T) {
 	s := elected(t, 120, 40)
 	s.Do("crash 2", "put x 1", "settle", "tick all")
-	newest := s.M.trace.newest()
+	newest := s.M.Viewer.Newest()
 	s.Press("{", "alt+3", "0")
 	for _, tt := range []struct {
 		key  string
 		want func(*view.Step) bool
 	}{{" ", func(s *view.Step) bool { return s.View.Step == 1 }}, {"s", runsStage}, {"r", endsReady}} {
 		s.Press(tt.key)
-		if step := s.M.trace.step(s.M.at); !tt.want(step) || tt.key != " " && step.Node != 3 {
-			t.Errorf("%q shows step %d of n%d, which is a %v", tt.key, s.M.at, step.Node, step.Kind)
+		if step := s.M.Viewer.Step(s.M.Viewer.At()); !tt.want(step) || tt.key != " " && step.Node != 3 {
+			t.Errorf("%q shows step %d of n%d, which is a %v", tt.key, s.M.Viewer.At(), step.Node, step.Kind)
 		}
 	}
-	if s.M.trace.newest() != newest || len(s.M.state.Branches) != 1 {
-		t.Errorf("the cluster has changed: there are %d steps, not %d", s.M.trace.newest(), newest)
+	if s.M.Viewer.Newest() != newest || len(s.M.Viewer.State().Branches) != 1 {
+		t.Errorf("the cluster has changed: there are %d steps, not %d", s.M.Viewer.Newest(), newest)
 	}
 }
 
@@ -156,7 +156,7 @@ func TestTheKeysForStepsShowRecordedStepsInThePast(t *testing.T) {
 func TestUndoTakesBackCommandsWithDifferentNumbersOfSteps(t *testing.T) {
 	s := open(t, 80, 24)
 	s.Press("S")
-	settled := s.M.trace.newest()
+	settled := s.M.Viewer.Newest()
 	s.Do("tick all", "tick all 40")
 	s.Press("u")
 	s.Status("undo", fmt.Sprintf("took back \"tick all 40\"; step %d of %[1]d; ctrl-r runs it again", settled+3))
@@ -165,7 +165,7 @@ func TestUndoTakesBackCommandsWithDifferentNumbersOfSteps(t *testing.T) {
 	s.showsNewest(settled)
 	s.Press("u", "u")
 	s.Status("undo", "no command was run on this branch")
-	if !s.M.status.Error {
+	if !s.M.Status.Current().Error {
 		t.Error("the note that nothing can be undone is not shown as an error")
 	}
 }
@@ -190,8 +190,8 @@ func TestABreakpointPauses(t *testing.T) {
 		s.PlayNext()
 	}
 	s.Shows("▮▮ paused", "▮▮ breakpoint 1 at step", "leader != 0", "n3 ★ leader")
-	if s.M.status.Error || s.M.Past() {
-		t.Errorf("the status is %+v, step %d of %d is shown", s.M.status, s.M.at, s.M.trace.newest())
+	if s.M.Status.Current().Error || s.M.Viewer.Past() {
+		t.Errorf("the status is %+v, step %d of %d is shown", s.M.Status.Current(), s.M.Viewer.At(), s.M.Viewer.Newest())
 	}
 	s.Do("breakpoint term > 2", "breakpoints")
 	s.Shows("breakpoint 1: leader != 0", "breakpoint 2: term > 2", "esc close")
@@ -213,7 +213,7 @@ func TestALongReplayShowsProgressAndCanBeCancelled(t *testing.T) {
 	s.Send(tea.WindowSizeMsg{Width: 80, Height: 24})
 	at, middle := 1000*labtest.Size(6, 150), 2048*labtest.Size(1, 32)
 	s.Do(fmt.Sprint("step ", at*4/3), fmt.Sprint("goto ", at))
-	newest, lab := s.M.trace.newest(), s.M.trace.lab
+	newest, lab := s.M.Viewer.Newest(), s.M.Viewer.Lab()
 	msgs := make(chan tea.Msg, 100)
 	inTheMiddle, resume := make(chan struct{}), make(chan struct{})
 	d.Session.Progress(func(done, total int) error {
@@ -235,9 +235,9 @@ func TestALongReplayShowsProgressAndCanBeCancelled(t *testing.T) {
 	close(resume)
 	s.WaitUntilIdle(msgs)
 	s.Status("tick all", "stopped; nothing has changed")
-	if s.M.trace.lab != lab || s.M.at != at || s.M.trace.newest() != newest || len(d.Branches()) != 1 {
+	if s.M.Viewer.Lab() != lab || s.M.Viewer.At() != at || s.M.Viewer.Newest() != newest || len(d.Branches()) != 1 {
 		t.Errorf("step %d of %d is shown, want step %d of %d; branches are %+v, want only main",
-			s.M.at, s.M.trace.newest(), at, newest, d.Branches())
+			s.M.Viewer.At(), s.M.Viewer.Newest(), at, newest, d.Branches())
 	}
 }
 
@@ -245,14 +245,14 @@ func TestALongReplayShowsProgressAndCanBeCancelled(t *testing.T) {
 func TestANewBranchIsShownWhileItsFirstCommandRuns(t *testing.T) {
 	s := elected(t, 80, 24)
 	s.Press("[")
-	from, lab := s.M.at, s.M.trace.lab
+	from, lab := s.M.Viewer.At(), s.M.Viewer.Lab()
 	msgs := s.runAsync("run 100000")
-	for s.M.trace.lab == lab && s.M.running != nil {
+	for s.M.Viewer.Lab() == lab && s.M.running != nil {
 		s.M.Update(func() { s.M.stillRunning(s.M.running) })
 	}
 	s.Shows("running… step")
-	if s.M.at <= from || s.M.Past() {
-		t.Errorf("step %d of %d is shown, want the newest step, after step %d", s.M.at, s.M.trace.newest(), from)
+	if s.M.Viewer.At() <= from || s.M.Viewer.Past() {
+		t.Errorf("step %d of %d is shown, want the newest step, after step %d", s.M.Viewer.At(), s.M.Viewer.Newest(), from)
 	}
 	s.M.Update(tea.KeyMsg{Type: tea.KeyEsc})
 	s.WaitUntilIdle(msgs)
@@ -268,8 +268,8 @@ func TestANewClusterStartsABranch(t *testing.T) {
 	s.Shows("seed 2", "seed-2")
 	s.showsNewest(0)
 	s.Press("C", "5")
-	if got := len(s.M.view().Nodes); got != 5 || s.M.state.Settings.Seed != 2 {
-		t.Errorf("the cluster has %d nodes and seed %d, want 5 nodes and seed 2", got, s.M.state.Settings.Seed)
+	if got := len(s.M.Viewer.View().Nodes); got != 5 || s.M.Viewer.State().Settings.Seed != 2 {
+		t.Errorf("the cluster has %d nodes and seed %d, want 5 nodes and seed 2", got, s.M.Viewer.State().Settings.Seed)
 	}
 	s.Press("C", "o", "41", "enter")
 	s.Status("cluster nodes=5 seed=41", "")

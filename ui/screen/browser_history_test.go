@@ -71,11 +71,11 @@ func TestBackKeepsTheMovesOfATask(t *testing.T) {
 func TestReplayPlaysAnExampleFromItsBeginning(t *testing.T) {
 	p := openAtHome(t, 120, 40)
 	p.Enter("examples put")
-	first := p.M.at
+	first := p.M.Viewer.At()
 	p.Press("}")
 	p.Send(buttonPress("replay"))
-	if p.M.at != first || !p.M.play.On() {
-		t.Errorf("at step %d, want to play from step %d", p.M.at, first)
+	if p.M.Viewer.At() != first || !p.M.Player.On() {
+		t.Errorf("at step %d, want to play from step %d", p.M.Viewer.At(), first)
 	}
 }
 

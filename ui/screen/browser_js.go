@@ -164,7 +164,7 @@ func (p *webPage) showPlace() {
 func (p *webPage) View() string {
 	m := p.Top()
 	defer m.crash.Guard()
-	if m.width == 0 || m.trace.len == 0 {
+	if m.width == 0 || m.Viewer.Len() == 0 {
 		return ""
 	}
 	defer p.planRest(time.Now())
@@ -202,7 +202,7 @@ func (p *webPage) message(e js.Value) tea.Msg {
 		p.hasAddress = true
 		return p.whenIdle(func(m *Model) { p.visited, p.stayed = true, !visit(m, placeIn(e.Get("place")), text) })
 	case "doubtful-download":
-		return p.whenIdle(func(m *Model) { m.ShowNote(m.F("this frame may not allow the download of %s", text)) })
+		return p.whenIdle(func(m *Model) { m.Status.ShowNote(m.F("this frame may not allow the download of %s", text)) })
 	}
 	p.Top().display().Light = e.Get("theme").String() != "dark"
 	restyle(p.Top())

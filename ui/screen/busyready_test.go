@@ -25,8 +25,8 @@ var changesMembers = labtest.Lines(elects + "isolate 1; put a 1; settle; add 4; 
 // findRows returns the Readies that a filter finds, such as "n3 #7".
 func findRows(s *screen, filter string) (names []string) {
 	s.Press("/", filter, "enter")
-	for _, ref := range s.M.found.Events {
-		if step := s.M.trace.step(ref.Step); step.NewReady() != nil {
+	for _, ref := range s.M.Viewer.Found().Events {
+		if step := s.M.Viewer.Step(ref.Step); step.NewReady() != nil {
 			names = append(names, fmt.Sprintf("%v #%d", step.Node, step.NewReady().Number))
 		}
 	}
@@ -64,9 +64,9 @@ func TestAFilterTakesChineseWords(t *testing.T) {
 	s := open(t, 120, 35, changesMembers...)
 	s.Press("2")
 	for chinese, english := range map[string]string{"快照": "snapshot", "拒绝": "refused", "成员": "member"} {
-		*s.M.viewer.language = lang.English.Brief(true)
+		s.M.Language = lang.English.Brief(true)
 		want := findRows(s, english)
-		*s.M.viewer.language = lang.Chinese.Brief(true)
+		s.M.Language = lang.Chinese.Brief(true)
 		if got := findRows(s, chinese); want == nil || !slices.Equal(got, want) {
 			t.Errorf("%s finds %v, and %s finds %v", chinese, got, english, want)
 		}
@@ -87,12 +87,12 @@ func TestEscEndsAFilterBeforeItMovesInTime(t *testing.T) {
 	for _, page := range []string{"2", "8"} {
 		s := open(t, 120, 35, labtest.Lines(elects+"put x 1; settle; note end")...)
 		s.Do("back 20")
-		at := s.M.at
+		at := s.M.Viewer.At()
 		s.Press(page, "/", "x=1", "enter", "esc")
-		if s.M.found != nil || s.M.at != at {
-			t.Errorf("view %s: the filter is %v at step %d, want none at %d", page, s.M.found, s.M.at, at)
+		if s.M.Viewer.Found() != nil || s.M.Viewer.At() != at {
+			t.Errorf("view %s: the filter is %v at step %d, want none at %d", page, s.M.Viewer.Found(), s.M.Viewer.At(), at)
 		}
-		if s.Press("esc"); s.M.Past() {
+		if s.Press("esc"); s.M.Viewer.Past() {
 			t.Errorf("view %s: the second esc stays in the past", page)
 		}
 	}
@@ -103,7 +103,8 @@ func TestTheTableHasTheSameKeysInBothViews(t *testing.T) {
 	var titles []string
 	for _, page := range []frame.Page{frame.ClusterPage, frame.ReadyPage} {
 		s := open(t, 120, 35, labtest.Lines(elects+"put x 1; settle")...)
-		s.M.page, s.M.ring = page, true
+		s.M.Viewer.SetPage(page)
+		s.M.Viewer.SetRing(true)
 		s.Press("k", "k", "j", "enter", "enter")
 		titles = append(titles, s.M.overlay.(*pager).Title)
 		if s.Press("esc", "esc", "tab", "enter"); page == frame.ClusterPage && strings.Contains(s.M.overlay.(*pager).Title, "Ready") {
@@ -149,10 +150,12 @@ func BenchmarkBusyReady(b *testing.B) {
 		for _, kind := range []string{"fill", "puts"} {
 			s := open(b, 200, 60, "cluster seed=1 nodes=9 snapshot=10000000", "settle", "campaign 1", "settle", "put a 1")
 			fillReady(s, kind, count)
-			s.M.palette, s.M.ring = grid.NewPalette(paint.Dark, termenv.TrueColor), true
+			s.M.palette = grid.NewPalette(paint.Dark, termenv.TrueColor)
+			s.M.Viewer.SetRing(true)
 			for _, state := range []string{"waits", "taken"} {
-				for _, s.M.page = range []frame.Page{frame.ClusterPage, frame.ReadyPage} {
-					b.Run(fmt.Sprintf("%s=%d/%s/%v", kind, count, state, s.M.page), func(b *testing.B) {
+				for _, shown := range []frame.Page{frame.ClusterPage, frame.ReadyPage} {
+					s.M.Viewer.SetPage(shown)
+					b.Run(fmt.Sprintf("%s=%d/%s/%v", kind, count, state, s.M.Viewer.Page()), func(b *testing.B) {
 						for b.Loop() {
 							_ = s.M.View()
 						}
@@ -167,14 +170,15 @@ func BenchmarkBusyReady(b *testing.B) {
 
 // benchmarkExact draws the exact Ready again, and as for a new step, whose rows are not known yet.
 func benchmarkExact(b *testing.B, name string, s *screen) {
-	s.M.page = frame.ClusterPage
+	s.M.Viewer.SetPage(frame.ClusterPage)
+	memos := s.M.Frame().Memo
 	s.Press("i")
 	defer s.Press("i")
 	for _, isNew := range []bool{false, true} {
 		b.Run(fmt.Sprintf("%s/new=%v", name, isNew), func(b *testing.B) {
 			for b.Loop() {
 				if isNew {
-					clear(s.M.memo)
+					clear(memos)
 				}
 				_ = s.M.View()
 			}

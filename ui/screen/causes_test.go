@@ -30,8 +30,8 @@ func TestTheInspectorLeadsToTheCause(t *testing.T) {
 	if beforeGlossary, _, _ := strings.Cut(s.M.overlay.(*pager).Plain(), "\nevent\n"); !strings.Contains(beforeGlossary, "probe→replicate") {
 		t.Errorf("the text begins without the cause:\n%s", beforeGlossary)
 	}
-	if s.Press("o"); s.M.at != 60 || s.M.overlay != nil {
-		t.Errorf("step %d is shown, with the overlay %v", s.M.at, s.M.overlay)
+	if s.Press("o"); s.M.Viewer.At() != 60 || s.M.overlay != nil {
+		t.Errorf("step %d is shown, with the overlay %v", s.M.Viewer.At(), s.M.overlay)
 	}
 }
 

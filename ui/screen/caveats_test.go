@@ -44,7 +44,7 @@ func TestRaftexampleSaysWhatItDoes(t *testing.T) {
 
 func listsAHangingRequest(s *screen) {
 	hanging := func(at int) (texts string) {
-		for _, h := range s.M.trace.lab.HangingRequests(at) {
+		for _, h := range s.M.Viewer.Lab().HangingRequests(at) {
 			texts += h.Text.String()
 		}
 		return texts
@@ -53,20 +53,20 @@ func listsAHangingRequest(s *screen) {
 	s.Lacks("has no answer")
 	s.Enter("remove 2")
 	s.Shows("DELETE /2", "has no answer")
-	sent := s.M.at
+	sent := s.M.Viewer.At()
 	s.Enter("run 1")
 	s.Press("6")
 	s.Shows("DELETE /2", "h.confChangeC<-", "ProposeConfChange")
 	s.Enter("restart 2", "until leader != 0", "settle")
-	if hanging(sent-1) != "" || hanging(sent) == "" || hanging(s.M.at) != "" {
-		s.T.Errorf("want a request only from step %d until the election, got %q, %q and %q", sent, hanging(sent-1), hanging(sent), hanging(s.M.at))
+	if hanging(sent-1) != "" || hanging(sent) == "" || hanging(s.M.Viewer.At()) != "" {
+		s.T.Errorf("want a request only from step %d until the election, got %q, %q and %q", sent, hanging(sent-1), hanging(sent), hanging(s.M.Viewer.At()))
 	}
 }
 
 func namesStartsAndUnheardCommits(s *screen) {
 	s.Enter(labtest.Lines("cluster nodes=1; until leader != 0; settle; put x 1; settle; add 2; until caughtUp; crash 2; restart 2")...)
 	var read, inJSON string
-	s.M.trace.lab.Walk(0, func(_ int, events []view.Event) bool {
+	s.M.Viewer.Lab().Walk(0, func(_ int, events []view.Event) bool {
 		for _, e := range events {
 			read, inJSON = read+e.String()+"\n", inJSON+record.EventOf(e).Text+"\n"
 		}
@@ -87,7 +87,7 @@ func namesStartsAndUnheardCommits(s *screen) {
 // Without a leader, the first put blocks the reader of proposeC. So the second one hangs before it gets its 204.
 func tellsALate204(s *screen) {
 	s.Enter(labtest.Lines("cluster nodes=3; put a 1 via 1; put b 1 via 1; until leader != 0")...)
-	hangs := s.M.at
+	hangs := s.M.Viewer.At()
 	s.Shows("client waits")
 	s.Enter("until node(leader).last == 6")
 	s.Lacks("client waits")

@@ -83,9 +83,9 @@ func TestKeysShowChineseTexts(t *testing.T) {
 		openScreen := screens[name]
 		t.Run(name, func(t *testing.T) {
 			s := openScreen(t)
-			at := s.M.at
-			for i := range s.M.keys {
-				b := &s.M.keys[i]
+			at := s.M.Viewer.At()
+			for i := range s.M.Keys.keys {
+				b := &s.M.Keys.keys[i]
 				if b.place != onMain || b.fixed() {
 					continue
 				}
@@ -93,7 +93,7 @@ func TestKeysShowChineseTexts(t *testing.T) {
 				s.Wait(s.M.TakeCmds())
 				frametest.OnlyTerms(t, ownWords(s.M.Frame()), append(englishNames(), "OSC", "colour", "blue")...) // the narrator names a put of the session
 				s.M.overlay = nil
-				s.M.play.Pause()
+				s.M.Player.Pause()
 				s.Do(fmt.Sprintf("goto %d", at))
 			}
 		})

@@ -7,6 +7,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
+	"raftviz/ui/screen/viewer"
 )
 
 // This file lets one screen show what another one shows.
@@ -23,22 +24,20 @@ type Scene struct {
 	verdict *frame.Verdict
 	// steps is the number of steps.
 	steps     int
-	selection selection
-	raftLog   bool
+	selection viewer.Selection
 }
 
 // Scene returns what the screen shows. ok is false while it is still on the way to its first step, or to a step of a lesson.
 func (m *Model) Scene() (s Scene, ok bool) {
-	if m.trace.lab == nil || !m.arrived() {
+	if m.Viewer.Lab() == nil || !m.arrived() {
 		return s, false
 	}
-	s = Scene{Lab: m.trace.lab, At: m.at, Playing: m.playing(), Disk: m.shownDisk(), verdict: m.shownVerdict(), steps: m.trace.len, selection: m.selection, raftLog: m.raftLog}
-	s.selection.tops = [frame.Panes]int{} // they depend on the size of the terminal
+	s = Scene{Lab: m.Viewer.Lab(), At: m.Viewer.At(), Playing: m.Viewer.Playing(), Disk: m.lookups.shownDisk(&m.Viewer), verdict: m.lookups.shownVerdict(&m.Viewer), steps: m.Viewer.Len(), selection: m.Viewer.Selection().Shared()}
 	return s, true
 }
 
 // Motion returns the part of the shown step's motion that is left: see frame.Frame.Motion.
-func (m *Model) Motion() float64 { return m.play.Motion.Left() }
+func (m *Model) Motion() float64 { return m.Player.Motion.Left() }
 
 // ReadFrom gives the screen a session that reads the steps of another screen.
 func (m *Model) ReadFrom(s *session.Session) { m.engine.Use(s) }
@@ -48,30 +47,30 @@ func (m *Model) Mirror(s Scene, commands []string) {
 	out := m.engine.Run(fmt.Sprintf("goto %d", s.At))
 	out.Steps = s.steps
 	m.applyOutcome(out)
-	tops := m.tops
-	m.at, m.selection, m.raftLog = s.At, s.selection, s.raftLog
-	m.tops, m.state.Commands = tops, commands
+	state := m.Viewer.State()
+	state.Commands = commands
+	m.Viewer.SetState(state)
+	m.Viewer.GoTo(s.At)
+	m.Viewer.Mirror(s.selection)
 }
 
 // MirrorSteps adds the new steps of a scene if the screen reads them from this recording. The shown step stays.
 func (m *Model) MirrorSteps(s Scene, from *cluster.Recording) {
-	if from.Lab == m.trace.lab {
-		m.grow(from.Lab, s.steps)
+	if from.Lab == m.Viewer.Lab() {
+		m.Viewer.Grow(from.Lab, s.steps)
 	}
 }
 
 // MirrorLookups uses the files and the verdict of a scene, because a screen that only reads steps cannot look them up.
 func (m *Model) MirrorLookups(s Scene) {
 	files := s.Disk
-	if files == nil || files.Node != m.selected {
-		files = &frame.Disk{Node: m.selected, Step: m.at, Err: say.Errorf("the screen that you follow does not show these files now")}
+	if files == nil || files.Node != m.Viewer.Selected() {
+		files = &frame.Disk{Node: m.Viewer.Selected(), Step: m.Viewer.At(), Err: say.Errorf("the screen that you follow does not show these files now")}
 	}
-	m.known.finding = finding{m.trace.lab, files, s.verdict}
+	m.lookups.finding = finding{m.Viewer.Lab(), files, s.verdict}
 }
 
 // HasLeft reports whether the user looks at another step, view or item than a scene has.
 func (m *Model) HasLeft(s Scene) bool {
-	here := m.selection
-	here.tops = s.selection.tops
-	return m.trace.len > 0 && (m.at != s.At || here != s.selection)
+	return m.Viewer.Len() > 0 && (m.Viewer.At() != s.At || !m.Viewer.Mirrors(s.selection))
 }

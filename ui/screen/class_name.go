@@ -17,7 +17,7 @@ type namePrompt struct{ promptLine }
 // AskName asks for the user's name, and calls set with it unless they skip that. If set fails, the prompt stays open. AskName
 // does nothing and reports false while the screen starts, is busy, or has another box.
 func (m *Model) AskName(set func(name string) error) bool {
-	if m.trace.len == 0 || m.Busy() || m.overlay != nil && m.overlay != overlay(m.home) {
+	if m.Viewer.Len() == 0 || m.Busy() || m.overlay != nil && m.overlay != overlay(m.home) {
 		return false
 	}
 	p := &namePrompt{promptLine{place: inPrompt, changed: func(string) string { return "" }}}
@@ -26,7 +26,7 @@ func (m *Model) AskName(set func(name string) error) bool {
 		if name := strings.Join(strings.Fields(text), " "); ok && name != "" {
 			if err := set(name); err != nil {
 				m.overlay = p
-				m.ShowError(m.Say(err))
+				m.Status.ShowError(m.Say(err))
 			}
 		}
 	}
@@ -54,6 +54,6 @@ func (p *namePrompt) show(m *Model, f *frame.Frame) {
 	f.Keys = []frame.Hint{m.hintFor(keyaction.PromptRun, m.Within("key", "done")), m.hintFor(keyaction.PromptClose, m.Within("key", "skip"))}
 	if m.AwaitsVote() && p.isBlank() {
 		last := keyaction.Answer(len(m.mode.Lesson().Question().Options))
-		f.Keys = append(f.Keys, frame.Hint{Key: m.KeyOf(keyaction.Answer(1)) + " … " + m.KeyOf(last), Does: m.Within("key", "answer")})
+		f.Keys = append(f.Keys, frame.Hint{Key: m.Keys.Of(keyaction.Answer(1)) + " … " + m.Keys.Of(last), Does: m.Within("key", "answer")})
 	}
 }

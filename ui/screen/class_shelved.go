@@ -29,7 +29,7 @@ type ShelvedState struct {
 }
 
 func shelveState(m *Model) ShelvedState {
-	return ShelvedState{View: m.page.String(), Ring: m.ring, Unsaved: m.unsaved, InFiles: maps.Clone(m.inFiles)}
+	return ShelvedState{View: m.Viewer.Page().String(), Ring: m.Viewer.Ring(), Unsaved: m.unsaved, InFiles: maps.Clone(m.inFiles)}
 }
 
 // Copy is the work of a guest's screen, which can stay open. Mode can be nil, and only the guest's updates may use it.
@@ -63,10 +63,10 @@ func NewShelved(work *cmdrunner.Shelved, mode Mode, state ShelvedState) *Shelved
 
 // hasOwnWork reports whether a screen has a cluster of its own, in which the user has done something.
 func hasOwnWork(m *Model, isBusy bool) bool {
-	if m.trace.lab == nil || m.trace.lab.Recorded() {
+	if m.Viewer.Lab() == nil || m.Viewer.Lab().Recorded() {
 		return false
 	}
-	isUntouched := len(m.state.Branches) == 1 && m.trace.newest() == 0 && !m.trace.lab.Given().Exists()
+	isUntouched := len(m.Viewer.State().Branches) == 1 && m.Viewer.Newest() == 0 && !m.Viewer.Lab().Given().Exists()
 	return !isUntouched || isBusy || m.hasLesson()
 }
 
@@ -124,8 +124,10 @@ func (r *restoring) finish(m *Model, leftOut []*say.Text, err error) {
 		return
 	}
 	state := r.from.state
-	m.page, _ = frame.ParsePage(state.View)
-	m.ring, m.unsaved, m.inFiles = state.Ring, state.Unsaved, maps.Clone(state.InFiles)
+	page, _ := frame.ParsePage(state.View)
+	m.Viewer.SetPage(page)
+	m.Viewer.SetRing(state.Ring)
+	m.unsaved, m.inFiles = state.Unsaved, maps.Clone(state.InFiles)
 	r.from.resume(m)
 	r.done(m, say.Each(leftOut, func(t *say.Text) string { return m.Say(t) }))
 }

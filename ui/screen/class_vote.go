@@ -83,7 +83,7 @@ func (m *Model) isVote(k tea.KeyMsg) bool {
 
 // isAnswerKey reports whether a key chooses one of so many options.
 func (m *Model) isAnswerKey(k tea.KeyMsg, options int) bool {
-	action := m.actionIn(onLesson, k)
+	action := m.Keys.actionIn(onLesson, k)
 	for option := range options {
 		if action == keyaction.Answer(option+1) {
 			return true

@@ -138,9 +138,9 @@ func TestFlowFailedHTTPRequestsSayWhy(t *testing.T) {
 	}
 	s.Press("}")
 	m := s.quit("n4")
-	if m.Past() || len(m.state.Branches) != 1 {
+	if m.Viewer.Past() || len(m.Viewer.State().Branches) != 1 {
 		t.Errorf("step %d of %d is shown and the branches are %+v, want the newest step and only main",
-			m.at, m.trace.newest(), m.state.Branches)
+			m.Viewer.At(), m.Viewer.Newest(), m.Viewer.State().Branches)
 	}
 }
 

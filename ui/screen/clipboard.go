@@ -11,6 +11,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/link"
 	"raftviz/ui/lang"
+	"raftviz/ui/screen/status"
 )
 
 // This file copies texts to the clipboard, and handles texts that the user pastes.
@@ -20,7 +21,7 @@ import (
 func (m *Model) copy(text string) {
 	write := m.clipboard
 	report := func(note string, failed bool) {
-		m.status = frame.Status{Note: note, Error: failed}
+		m.Status.Show(frame.Status{Note: note, Error: failed})
 		if p, ok := m.overlay.(interface{ noteCopy(string) }); ok { // a pager can cover the status
 			p.noteCopy(note)
 		}
@@ -31,7 +32,7 @@ func (m *Model) copy(text string) {
 			return
 		}
 		report(m.T("asked the terminal; or shift-drag"), false)
-		m.ShowNote(m.joined(m.F("asked the terminal to copy %s bytes", thousands(len(text))), copyAdvice(m)))
+		m.Status.ShowNote(m.Status.Join(m.F("asked the terminal to copy %s bytes", status.Thousands(len(text))), copyAdvice(m)))
 		return
 	}
 	written := make(chan error, 1)
@@ -43,7 +44,7 @@ func (m *Model) copy(text string) {
 		select {
 		case err := <-written:
 			if err == nil {
-				return func() { report(m.F("copied %s bytes (system clipboard)", thousands(len(text))), false) }
+				return func() { report(m.F("copied %s bytes (system clipboard)", status.Thousands(len(text))), false) }
 			}
 		case <-time.After(clipboardLimit):
 		}
@@ -67,7 +68,7 @@ const maxCopied = 74_000
 // Tea's renderer cannot get into it.
 func (u *user) copyToTerminal(in lang.Language, text string) (problem string) {
 	if len(text) > maxCopied {
-		return in.F("%s bytes are too much for the clipboard of a terminal", thousands(len(text)))
+		return in.F("%s bytes are too much for the clipboard of a terminal", status.Thousands(len(text)))
 	}
 	if _, err := io.WriteString(u.terminal, ansi.SetSystemClipboard(text)); err != nil {
 		return in.F("not copied: %v", err)
@@ -100,14 +101,14 @@ func (m *Model) paste(k tea.KeyMsg) {
 	case len(lines) == 1:
 		m.openPrompt(lines[0])
 	default:
-		m.ShowError(m.T("the pasted text has no command"))
+		m.Status.ShowError(m.T("the pasted text has no command"))
 	}
 }
 
 // takesPastedCommands reports whether the cluster has started, and no menu, form or text covers the screen.
 func (m *Model) takesPastedCommands() bool {
 	hasNoDialog := m.overlay == nil || m.overlay == overlay(m.home) || m.commandPrompt() != nil
-	return m.trace.len > 0 && hasNoDialog
+	return m.Viewer.Len() > 0 && hasNoDialog
 }
 
 // pastedLink returns the fragment of a link that the user has pasted, unless it is a part of what they type.

@@ -47,11 +47,11 @@ func TestPastedLinesRunOneAfterAnother(t *testing.T) {
 		s.Press(opens)
 		s.Send(screentest.Pasted("# a comment\r\ntick 1\n\n  tick 2 \ntick 3\n"))
 		s.Shows("run 3 pasted lines?", "tick 1", "tick 2", "tick 3")
-		if n := s.M.trace.len; n != 1 {
+		if n := s.M.Viewer.Len(); n != 1 {
 			t.Fatalf("the cluster has made %d steps before the user has agreed", n-1)
 		}
 		s.Press("enter")
-		if got := strings.Join(s.M.state.Commands, ", "); !strings.HasSuffix(got, "tick 1, tick 2, tick 3") {
+		if got := strings.Join(s.M.Viewer.State().Commands, ", "); !strings.HasSuffix(got, "tick 1, tick 2, tick 3") {
 			t.Errorf("the commands are %s", got)
 		}
 		if !s.M.unsaved {
@@ -66,7 +66,7 @@ func TestPastedLinesStopAtAnError(t *testing.T) {
 	s.Send(screentest.Pasted("1\ntick nine\ntick 2\ntick 3"))
 	s.Press("enter")
 	s.Status("tick nine", "2 lines of the script did not run")
-	if got := s.M.state.Command(len(s.M.state.Commands)); got != "tick 1" {
+	if got := s.M.Viewer.State().Command(len(s.M.Viewer.State().Commands)); got != "tick 1" {
 		t.Errorf("the last command is %q, want the one before the error", got)
 	}
 }

@@ -17,8 +17,8 @@ func TestTheScreenWarnsOfGivenTermsThatAllowASecondLeader(t *testing.T) {
 		p := openAtHome(t, 80, 24)
 		p.Press(":cluster", "enter")
 		p.Send(func() { p.M.runScript(labtest.Lines(script), false) })
-		if got := strings.Count(p.M.status.Note, "second leader"); got != want {
-			t.Errorf("%s: the note is %q", script, p.M.status.Note)
+		if got := strings.Count(p.M.Status.Current().Note, "second leader"); got != want {
+			t.Errorf("%s: the note is %q", script, p.M.Status.Current().Note)
 		}
 		if want > 0 {
 			p.Shows("warning:", "logs=")

@@ -53,7 +53,7 @@ func (s *screen) offersToRead(text string) {
 	unwrapped := func(text string) string { return strings.Join(strings.Fields(strings.ReplaceAll(text, "│", "")), "") }
 	visible := s.M.View()
 	if p, ok := s.M.overlay.(interface{ Plain() string }); ok { // any kind of pager
-		visible += p.Plain() + s.M.status.Note
+		visible += p.Plain() + s.M.Status.Current().Note
 	}
 	for line := range strings.Lines(text) {
 		if !strings.Contains(unwrapped(visible), unwrapped(line)) {
@@ -126,10 +126,12 @@ func TestTheAnswerToAReadIsAResult(t *testing.T) {
 func TestAResultStaysWhileTheClusterPlays(t *testing.T) {
 	s := openNarrated(t, "cluster seed=1")
 	s.Press("P", ":print 4711 * 3", "enter")
-	s.M.held.until = s.M.held.until.Add(time.Hour) // for a slow machine
-	before := s.M.at
+	if _, holds := s.M.Status.Held(); holds {
+		s.M.Status.Hold(time.Hour) // for a slow machine
+	}
+	before := s.M.Viewer.At()
 	s.PlayNext()
-	if s.Shows("14133"); s.M.at == before {
+	if s.Shows("14133"); s.M.Viewer.At() == before {
 		t.Error("the cluster has not played on")
 	}
 	if s.Press("3"); strings.Contains(s.M.View(), "14133") {
@@ -150,8 +152,8 @@ func TestASavedSessionOpensWholeAtTheStart(t *testing.T) {
 		s.enter(line)
 	}
 	saved, err := s.M.engine.Saved()
-	if again := openNarrated(t, saved); err != nil || again.M.at != s.M.at || again.M.violation() == nil {
-		t.Errorf("the session ends at step %d (%v), want %d after a violation", again.M.at, err, s.M.at)
+	if again := openNarrated(t, saved); err != nil || again.M.Viewer.At() != s.M.Viewer.At() || violation(&again.M.Viewer) == nil {
+		t.Errorf("the session ends at step %d (%v), want %d after a violation", again.M.Viewer.At(), err, s.M.Viewer.At())
 	}
 }
 
@@ -160,8 +162,8 @@ func TestAFollowerRepeatsOnlyTheStepsOfAStoppedCommand(t *testing.T) {
 	if err := s.M.engine.Last().Err; !errors.As(err, new(*session.Break)) {
 		t.Fatalf("run ends with %v, want the breakpoint", err)
 	}
-	if again := open(t, 80, 24, append([]string{"cluster"}, s.M.state.Commands...)...); again.M.at != s.M.at {
-		t.Errorf("%q make %d steps, want %d", s.M.state.Commands, again.M.at, s.M.at)
+	if again := open(t, 80, 24, append([]string{"cluster"}, s.M.Viewer.State().Commands...)...); again.M.Viewer.At() != s.M.Viewer.At() {
+		t.Errorf("%q make %d steps, want %d", s.M.Viewer.State().Commands, again.M.Viewer.At(), s.M.Viewer.At())
 	}
 }
 

@@ -11,12 +11,12 @@ func TestAnAnswerOfWhyHasMoreFactsAndGivesItsAdviceToThePrompt(t *testing.T) {
 	s.Press("down")
 	s.Shows("told to campaign", "enter try it")
 	s.Lacks("↓ more")
-	before := s.M.at
-	if s.Press("enter"); s.M.at != before {
+	before := s.M.Viewer.At()
+	if s.Press("enter"); s.M.Viewer.At() != before {
 		t.Error("the advice has run before the user has confirmed it")
 	}
 	s.Shows(":restart 2, run 1")
-	if s.Press("enter"); s.M.view().Node(1).Commit != 5 {
+	if s.Press("enter"); s.M.Viewer.View().Node(1).Commit != 5 {
 		t.Errorf("the advice has not committed the put:\n%s", s.M.View())
 	}
 }

@@ -44,7 +44,7 @@ var lookingKeys = []string{"up", "enter", "esc", "down", "enter", "esc", "F", "e
 
 // leavesView reports whether a key is an esc that has nothing to close.
 func (s *screen) leavesView(k tea.KeyMsg) bool {
-	return k.Type == tea.KeyEsc && s.M.overlay == nil && s.M.found == nil
+	return k.Type == tea.KeyEsc && s.M.overlay == nil && s.M.Viewer.Found() == nil
 }
 
 // needsAllData reports whether a command replays the lab, reads a WAL or prints whole values for its output.
@@ -88,7 +88,7 @@ func (tw *twins) look(name string, message func(*Model) tea.Msg) {
 		cost[1] -= twinSizes[1] // the menu has one copy of the long key, for its filter
 	}
 	if m := tw.screens[1].M; cost[1]-cost[0] > twinSizes[1]*3/4 {
-		tw.t.Errorf("%s in pane %d of the view %v allocates %d bytes instead of %d, after %q", name, m.pane(), m.page, cost[1], cost[0], tw.lines)
+		tw.t.Errorf("%s in pane %d of the view %v allocates %d bytes instead of %d, after %q", name, m.Viewer.Pane(), m.Viewer.Page(), cost[1], cost[0], tw.lines)
 	}
 }
 
@@ -118,11 +118,11 @@ func TestTheCostOfLookingDoesNotDependOnTheSizeOfValues(t *testing.T) {
 			start := []string{d.Setup(), "until leader != 0", "settle"}
 			tw := twins{t, [2]*screen{open(t, 200, 60, start...), open(t, 200, 60, start...)}, start}
 			tw.act("put x LONG")
-			if m := tw.screens[1].M; len(m.summary.Operations) == 0 {
-				t.Fatal(m.status.Note)
+			if m := tw.screens[1].M; len(m.Viewer.Summary().Operations) == 0 {
+				t.Fatal(m.Status.Current().Note)
 			}
 			for i, s := range tw.screens { // no line can have these bytes, but a client can send them
-				if err := s.M.trace.lab.Put("binary", filled("\x00\xff", twinSizes[i]), 0); err != nil {
+				if err := s.M.Viewer.Lab().Put("binary", filled("\x00\xff", twinSizes[i]), 0); err != nil {
 					t.Fatal(err)
 				}
 			}
@@ -185,8 +185,8 @@ func BenchmarkLargeValues(b *testing.B) {
 				for i := range puts {
 					s.put(fmt.Sprint(i%12, c.key), c.value)
 				}
-				if keys := s.M.node().KV.Len(); keys != 12 {
-					b.Fatalf("the store has %d keys: %s", keys, s.M.status.Note)
+				if keys := s.M.Viewer.Node().KV.Len(); keys != 12 {
+					b.Fatalf("the store has %d keys: %s", keys, s.M.Status.Current().Note)
 				}
 				timeKeys(b, s)
 			})
@@ -196,7 +196,7 @@ func BenchmarkLargeValues(b *testing.B) {
 
 // put writes a value, and waits until all nodes have it. A live cluster gets it as from the REST API, without a line.
 func (s *screen) put(key, value string) {
-	lab := s.M.trace.lab
+	lab := s.M.Viewer.Lab()
 	if lab.Live() == nil {
 		s.runLine("put " + key + " " + value)
 	} else {

@@ -143,7 +143,7 @@ func checkReplays(t *testing.T, file string, inCommand bool) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if shown := open(t, 80, 24, start...); shown.M.trace.len != s.Lab().Len() {
-		t.Errorf("--script shows %d steps, load makes %d", shown.M.trace.len, s.Lab().Len())
+	if shown := open(t, 80, 24, start...); shown.M.Viewer.Len() != s.Lab().Len() {
+		t.Errorf("--script shows %d steps, load makes %d", shown.M.Viewer.Len(), s.Lab().Len())
 	}
 }

@@ -24,11 +24,11 @@ type crashOrigin struct {
 
 // isOnSelected reports whether a line is the command with this name for the selected node, without further arguments.
 func (m *Model) isOnSelected(line, name string) bool {
-	c, err := (&command.Parser{View: m.view()}).Parse(line)
+	c, err := (&command.Parser{View: m.Viewer.View()}).Parse(line)
 	if err == nil {
-		c, err = c.ResolveRoles(m.view())
+		c, err = c.ResolveRoles(m.Viewer.View())
 	}
-	return err == nil && c.String() == fmt.Sprintf("%s %d", name, m.selected)
+	return err == nil && c.String() == fmt.Sprintf("%s %d", name, m.Viewer.Selected())
 }
 
 // crashesAtLine takes the place of a plain "crash N" while the walk shows a line of that node, and reports whether it does. The
@@ -39,11 +39,11 @@ func (m *Model) crashesAtLine(line string, further ...string) bool {
 		return false
 	}
 	m.Pause()
-	at, item := p.Line(), m.cursor(frame.SourcePane)
+	at, item := p.Line(), m.Viewer.Cursor(frame.SourcePane)
 	if m.selectsIn(frame.SourcePane) && item.Kind == frame.Code && int(item.Number) != at.Line {
 		place := view.Source{File: at.File, Line: int(item.Number)}
 		if at = p.Nearest(func(l *linelog.Line) bool { return l.Source == place }); at == nil {
-			m.ShowError(m.F("no run of line %d is recorded on %v; :%s plans a crash for its next run",
+			m.Status.ShowError(m.F("no run of line %d is recorded on %v; :%s plans a crash for its next run",
 				place.Line, p.Node, fmt.Sprintf("crash %d at %s:%d", p.Node, filepath.Base(place.File), place.Line)))
 			return true
 		}
@@ -58,7 +58,7 @@ func (m *Model) crashesAtLine(line string, further ...string) bool {
 
 // crashBefore crashes a node before a line that it has run, on a new branch, and opens the walk there.
 func (m *Model) crashBefore(id view.NodeID, at *linelog.Line, further []string) {
-	lab, origin := m.trace.lab, crashOrigin{m.walk, m.tour}
+	lab, origin := m.Viewer.Lab(), crashOrigin{m.walk, m.tour}
 	origin.walk.line = at
 	place := linelog.ShortPlace(lab.Program().Lines, at.Site)
 	line := fmt.Sprintf("crash %d at %s count %d step %d", id, command.Quote(place.String()), lab.Lines(id).CountInStep(at), at.Step)
@@ -70,7 +70,8 @@ func (m *Model) crashBefore(id view.NodeID, at *linelog.Line, further []string) 
 		if m.crashOrigins == nil {
 			m.crashOrigins = map[string]crashOrigin{}
 		}
-		m.crashOrigins[m.state.Branch.Name], m.cursors[frame.SourcePane] = origin, frame.Item{}
+		m.crashOrigins[m.Viewer.State().Branch.Name] = origin
+		m.Viewer.Deselect(frame.SourcePane)
 		lines := m.logOf(id).Lines
 		m.openWalk(id, lines[len(lines)-1], strings.TrimSpace(m.Say(forked.Output)))
 		if len(further) > 0 {
@@ -82,7 +83,7 @@ func (m *Model) crashBefore(id view.NodeID, at *linelog.Line, further []string) 
 // returnToOrigin shows the walk and the tour again, if "undo" has taken back the crash with which a branch began.
 func (m *Model) returnToOrigin(branch string) {
 	o, exists := m.crashOrigins[branch]
-	if !exists || o.walk.placeIn(&m.shown) == nil {
+	if !exists || o.walk.placeIn(m) == nil {
 		return
 	}
 	delete(m.crashOrigins, branch)
@@ -93,21 +94,21 @@ func (m *Model) returnToOrigin(branch string) {
 // restartsWithWalk takes the place of "restart N" after a crash before a line, and reports whether it does. The walk begins at main.
 // A user who has crashed the node in another view, or lets the cluster play, does not read lines.
 func (m *Model) restartsWithWalk(line string) bool {
-	if !m.recordsLines() || m.view().Timing.CrashedBefore[m.selected] == nil || !m.isOnSelected(line, "restart") {
+	if !m.Viewer.RecordsLines() || m.Viewer.View().Timing.CrashedBefore[m.Viewer.Selected()] == nil || !m.isOnSelected(line, "restart") {
 		return false
 	}
-	id, before := m.selected, m.at
+	id, before := m.Viewer.Selected(), m.Viewer.At()
 	last := m.placeOrLastLine()
-	if readsLines := m.page == frame.ReadyPage || last != nil && last.Line().IsFatal; !readsLines || m.play.On() {
+	if readsLines := m.Viewer.Page() == frame.ReadyPage || last != nil && last.Line().IsFatal; !readsLines || m.Player.On() {
 		return false
 	}
 	m.Begin(line, func(out Outcome) {
 		m.showOutcome(out, before, false)
 		log := m.logOf(id)
-		first := log.LineAt(log.BeginningOf(m.trace.step(m.at)))
+		first := log.LineAt(log.BeginningOf(m.Viewer.Step(m.Viewer.At())))
 		if out.Err == nil && first != nil {
 			m.openWalk(id, first, m.F("%v restarts from its files; %s runs the next line, and %s lists the calls.",
-				id, m.KeyOf(keyaction.NextLine), m.KeyOf(keyaction.Calls)))
+				id, m.Keys.Of(keyaction.NextLine), m.Keys.Of(keyaction.Calls)))
 		}
 	}, session.ByKey)
 	return true
@@ -119,14 +120,14 @@ func (m *Model) tellFatalLine() string {
 	if !l.IsFatal {
 		return ""
 	}
-	place := linelog.ShortPlace(m.trace.lab.Program().Lines, l.Site)
+	place := linelog.ShortPlace(m.Viewer.Lab().Program().Lines, l.Site)
 	text := m.sayDeath(id, &place)
 	if l.IsCase() {
 		text = m.F("%v has died at %s: the select has chosen this case, but its statements have not run.", id, place.String())
 	}
-	text = subject.Sentences(text, m.sayLoss(id), m.sayLostPuts(max(m.at-1, m.trace.oldest)), m.offerFiles(id))
-	if _, isOfKey := m.crashOrigins[m.state.Branch.Name]; isOfKey && !m.Past() {
-		return subject.Sentences(text, m.F("%s restarts it; %s returns to the line.", m.KeyOf(keyaction.Restart), m.KeyOf(keyaction.Undo)))
+	text = subject.Sentences(text, m.sayLoss(id), m.sayLostPuts(max(m.Viewer.At()-1, m.Viewer.Oldest())), m.offerFiles(id))
+	if _, isOfKey := m.crashOrigins[m.Viewer.State().Branch.Name]; isOfKey && !m.Viewer.Past() {
+		return subject.Sentences(text, m.F("%s restarts it; %s returns to the line.", m.Keys.Of(keyaction.Restart), m.Keys.Of(keyaction.Undo)))
 	}
 	return text
 }
@@ -138,10 +139,10 @@ func (m *Model) sayDeath(id view.NodeID, at *view.Source) string {
 // tell begins the caption with the losses since the step `before`. A plan for a crash is all that its step has to tell.
 func (p *programMode) tell(m *Model, before int) {
 	p.narrator.tell(m, before)
-	for _, e := range m.trace.step(m.at).Events {
+	for _, e := range m.Viewer.Step(m.Viewer.At()).Events {
 		if e.Kind == view.CrashPlanned {
-			m.explain(m.F("%s.", e))
+			m.Status.Explain(m.F("%s.", e))
 		}
 	}
-	m.tellLosses(max(min(before, m.at-1), m.trace.oldest))
+	m.tellLosses(max(min(before, m.Viewer.At()-1), m.Viewer.Oldest()))
 }

@@ -55,7 +55,7 @@ func crashesAtABreakpoint(s *screen) {
 func crashesBeforeAStatement(s *screen) {
 	s.Do("put x 1 nowait", "stage 1 3")
 	s.Press("2", "c")
-	s.showsCode(fmt.Sprintf("n1 has died before raft.go:%d", s.M.trace.step(s.M.at-1).View.Node(1).Ready.Code.Next()))
+	s.showsCode(fmt.Sprintf("n1 has died before raft.go:%d", s.M.Viewer.Step(s.M.Viewer.At()-1).View.Node(1).Ready.Code.Next()))
 	s.Press("R")
 	s.walksAt("n1", "func main()")
 	s.Press("esc")
@@ -92,7 +92,7 @@ func showsThePlan(s *screen) {
 func crashesAndRestartsInOneLine(s *screen) {
 	place := stopInApply(s)
 	s.Enter("crash 2; restart 2")
-	if saved, err := s.M.Saved(); err != nil || !strings.Contains(saved, "crash 2 at "+place) || !s.M.view().Node(2).Up {
+	if saved, err := s.M.Saved(); err != nil || !strings.Contains(saved, "crash 2 at "+place) || !s.M.Viewer.View().Node(2).Up {
 		s.T.Errorf("%v\n%s", err, saved)
 	}
 }
@@ -113,7 +113,7 @@ func showsANodeThatHasNeverStarted(s *screen) {
 		{"cluster nodes=1", "crash 1 at main.go:72 step 0"},
 	} {
 		s.Do(lines...)
-		for range s.M.view().Nodes {
+		for range s.M.Viewer.View().Nodes {
 			s.M.Perform(keyaction.NextNode)
 			for key := range strings.FieldsSeq("1 1 2 2 3 4 5 6 7 8 9 w # #") {
 				s.Press(key)
@@ -121,11 +121,11 @@ func showsANodeThatHasNeverStarted(s *screen) {
 				s.M.overlay = nil
 			}
 			for _, line := range []string{"why N", "why leader", "show node N", "show lines N", "show readies N", "check"} {
-				s.Enter(s.M.lineFor(line))
+				s.Enter(lineFor(&s.M.Viewer, line))
 				s.M.overlay = nil
 			}
 		}
-		if len(s.M.view().Timing.CrashedBefore) != 1 {
+		if len(s.M.Viewer.View().Timing.CrashedBefore) != 1 {
 			s.T.Fatalf("%v: no node has crashed", lines)
 		}
 	}
@@ -166,7 +166,7 @@ func pressRandomKey(s *screen, random *rand.Rand) (crashes int) {
 	size := [][2]int{{80, 24}, {120, 35}}[random.IntN(2)]
 	s.Resize(size[0], size[1])
 	pressed, walk := keys[random.IntN(len(keys))], s.M.shownWalk()
-	isAtLine := pressed == "c" && walk != nil && !s.M.selectsIn(frame.SourcePane) && len(s.M.state.Branches) < 20
+	isAtLine := pressed == "c" && walk != nil && !s.M.selectsIn(frame.SourcePane) && len(s.M.Viewer.State().Branches) < 20
 	s.Press(strings.Split(pressed, ",")...)
 	_ = s.M.View()
 	s.M.overlay = nil
@@ -174,7 +174,7 @@ func pressRandomKey(s *screen, random *rand.Rand) (crashes int) {
 		return 0
 	}
 	was, now := walk.Line(), s.M.walk.line
-	if now == nil || !now.IsFatal || now.Source != was.Source || now.Step != was.Step || s.M.view().Node(walk.Node).Up {
+	if now == nil || !now.IsFatal || now.Source != was.Source || now.Step != was.Step || s.M.Viewer.View().Node(walk.Node).Up {
 		s.T.Fatalf("c has not crashed %v before line %d of step %d:\n%s", walk.Node, was.Line, was.Step, s.M.View())
 	}
 	return 1

@@ -19,7 +19,7 @@ func (m *Model) showsDeath() bool { return m.shownWalk() != nil && m.walk.line.I
 
 // sayLoss returns the sentence about what a node has lost, "" unless it has crashed in the shown step.
 func (m *Model) sayLoss(id view.NodeID) string {
-	for _, e := range m.trace.step(m.at).Events {
+	for _, e := range m.Viewer.Step(m.Viewer.At()).Events {
 		if loss, isText := e.Subject.(*say.Text); isText && e.Kind == view.Crashed && e.Node == id {
 			return paint.Capitalize(m.asSentence(m.Say(loss)))
 		}
@@ -29,18 +29,18 @@ func (m *Model) sayLoss(id view.NodeID) string {
 
 // offerFiles names the key that shows the files of a node, "" if they are shown or the key would show others.
 func (m *Model) offerFiles(id view.NodeID) string {
-	return Unless(id != m.selected || m.page == frame.DiskPage, m.F("%s shows its files.", m.KeyOf(keyaction.View(frame.DiskPage))))
+	return Unless(id != m.Viewer.Selected() || m.Viewer.Page() == frame.DiskPage, m.F("%s shows its files.", m.Keys.Of(keyaction.View(frame.DiskPage))))
 }
 
 // sayLostPuts returns the sentence about the puts with a 204 that were lost after an earlier step, "" for none.
 func (m *Model) sayLostPuts(since int) string {
 	var lost []*view.Request
 	isLostAt := func(o summary.Operation, step int) bool {
-		return o.Asked <= step && m.summary.FateOfPut(&m.trace.step(step).View, o.Request).IsLost()
+		return o.Asked <= step && m.Viewer.Summary().FateOfPut(&m.Viewer.Step(step).View, o.Request).IsLost()
 	}
-	for _, o := range m.summary.OperationsUpTo(m.at) {
-		isOpen := o.Committed == 0 && (o.Has204() || m.summary.HasLate204(o.Request, m.at))
-		if isOpen && isLostAt(o, m.at) && !isLostAt(o, since) {
+	for _, o := range m.Viewer.Summary().OperationsUpTo(m.Viewer.At()) {
+		isOpen := o.Committed == 0 && (o.Has204() || m.Viewer.Summary().HasLate204(o.Request, m.Viewer.At()))
+		if isOpen && isLostAt(o, m.Viewer.At()) && !isLostAt(o, since) {
 			lost = append(lost, o.Request)
 		}
 	}
@@ -52,7 +52,7 @@ func (m *Model) sayLostPuts(since int) string {
 
 // tellLosses begins the caption with the crashes and the lost puts after an earlier step.
 func (m *Model) tellLosses(since int) {
-	was, now := &m.trace.step(since).View, m.view()
+	was, now := &m.Viewer.Step(since).View, m.Viewer.View()
 	var crashes, key string
 	for _, n := range now.Nodes {
 		at, loss := now.Timing.CrashedBefore[n.ID], m.sayLoss(n.ID)
@@ -67,7 +67,7 @@ func (m *Model) tellLosses(since int) {
 		key += m.offerFiles(n.ID)
 	}
 	if news := subject.Sentences(crashes, m.sayLostPuts(since), key); news != "" {
-		m.explain(subject.Sentences(news, m.status.Note))
+		m.Status.Explain(subject.Sentences(news, m.Status.Current().Note))
 	}
 }
 
@@ -75,15 +75,15 @@ func (m *Model) tellLosses(since int) {
 func (r *tourRun) showFiles(m *Model) {
 	id, line := r.stops[r.at].node, r.lines[r.at]
 	m.Begin(fmt.Sprint("goto ", line.Step), func(Outcome) {
-		m.selectNode(id)
+		m.Viewer.SelectNode(id)
 		m.showView(frame.DiskPage)
 		m.walk = lineWalk{lab: r.lab, node: id, line: line, isOpen: true, returns: true}
-		m.ClearStatus()
-		m.explain(r.caption(m))
+		m.Status.Clear()
+		m.Status.Explain(r.caption(m))
 	})
 }
 
 // isAtFiles reports whether the screen has the stop that showFiles shows.
 func (r *tourRun) isAtFiles(m *Model) bool {
-	return r.at+1 == r.filesStop && m.page == frame.DiskPage && m.placeOfNode() != nil
+	return r.at+1 == r.filesStop && m.Viewer.Page() == frame.DiskPage && m.placeOfNode() != nil
 }

@@ -76,12 +76,12 @@ func (c fileScene) run(s *screen) (lines []*linelog.Line) {
 	first, seen := 0, map[string]bool{}
 	if c.before != "" {
 		s.Do(labtest.Lines(c.before)...)
-		first = s.M.at + 1
+		first = s.M.Viewer.At() + 1
 	}
 	s.Enter(labtest.Lines(c.action)...) // raftexample has a breach
 	for _, l := range s.M.logOf(c.node).Lines {
 		kind := l.Source.String()
-		if rd := s.M.trace.step(max(l.Step-1, 0)).View.Node(c.node).Ready; rd != nil {
+		if rd := s.M.Viewer.Step(max(l.Step-1, 0)).View.Node(c.node).Ready; rd != nil {
 			kind += fmt.Sprint(rd.Snapshot != nil, len(rd.Entries) > 0, len(rd.CommittedEntries) > 0)
 		}
 		if l.Step >= first && !seen[kind] {
@@ -94,12 +94,12 @@ func (c fileScene) run(s *screen) (lines []*linelog.Line) {
 // crashBefore compares view 7, the killed node and its restart with a copy of its files, and takes the crash back.
 func (c fileScene) crashBefore(s *screen, l *linelog.Line) {
 	clusters := func() []string { all, _ := filepath.Glob(os.TempDir() + "/nodes-*"); return all }
-	old, branch := clusters(), s.M.state.Branch.Name
+	old, branch := clusters(), s.M.Viewer.State().Branch.Name
 	s.Enter(fmt.Sprint("goto ", l.Step))
 	s.M.openWalk(c.node, l, "")
 	s.Press("c")
 	s.showsCode("has died")
-	crashed := s.M.state.Branch.Name
+	crashed := s.M.Viewer.State().Branch.Name
 	defer s.Enter("branch "+branch, "delete-branch "+crashed)
 	folder := slices.DeleteFunc(clusters(), func(dir string) bool { return slices.Contains(old, dir) })[0]
 	files := readWithEtcd(s.T, folder, c.node)
@@ -115,7 +115,7 @@ func (c fileScene) crashBefore(s *screen, l *linelog.Line) {
 	files.compare(s, c.node)
 	s.Enter(fmt.Sprint("restart ", c.node))
 	files.compare(s, c.node)
-	if differs := s.M.view().Timing.OtherSnapshots[c.node] != nil; differs != (files.newest != files.at.Index) {
+	if differs := s.M.Viewer.View().Timing.OtherSnapshots[c.node] != nil; differs != (files.newest != files.at.Index) {
 		s.T.Fatalf("Load returns index %d, and LoadNewestAvailable %d:\n%s", files.newest, files.at.Index, s.M.View())
 	}
 }
@@ -181,7 +181,7 @@ func readWithEtcd(t testing.TB, cluster string, id view.NodeID) (r readFiles) {
 // compare fails unless a node has the state of its files.
 func (r readFiles) compare(s *screen, id view.NodeID) {
 	s.T.Helper()
-	n := s.M.view().Node(id)
+	n := s.M.Viewer.View().Node(id)
 	hasOtherEntry := slices.ContainsFunc(r.entries, func(e raftpb.Entry) bool { return n.Log.Term(e.Index) != e.Term })
 	hasSameLog := n.Log.Compacted == r.at.Index && n.Log.Last() == r.at.Index+uint64(len(r.entries)) && !hasOtherEntry
 	if n.HidesTerm() || !hasSameLog || (raftpb.HardState{Term: n.Term, Vote: uint64(n.Vote), Commit: n.Commit}) != r.hard {
@@ -218,11 +218,11 @@ func crashesInASnapshot(s *screen) {
 	s.Press("7")
 	s.showsCode("commit 8 6 ✗ never written", "n1 has died before raft.go:131", "It lost the commit index 8")
 	for _, text := range []string{"has taken a snapshot", "shows its files"} {
-		if strings.Contains(s.M.Status().Note, text) {
-			s.T.Errorf("the caption has %q: %s", text, s.M.Status().Note)
+		if strings.Contains(s.M.Status.Current().Note, text) {
+			s.T.Errorf("the caption has %q: %s", text, s.M.Status.Current().Note)
 		}
 	}
-	s.Do(fmt.Sprint("goto ", s.M.at-1))
+	s.Do(fmt.Sprint("goto ", s.M.Viewer.At()-1))
 	s.showsCode("commit 8 6 ○ in the buffer")
 	s.Lacks("0008.snap")
 }
@@ -243,11 +243,11 @@ func losesAnAnsweredPut(s *screen) {
 
 	s.Do(labtest.Lines(electsN1 + "isolate 1; put x 1; settle; campaign 2; settle 2")...)
 	for range 100 {
-		if s.Press(" "); strings.Contains(s.M.Status().Note, lost) {
+		if s.Press(" "); strings.Contains(s.M.Status.Current().Note, lost) {
 			break
 		}
 	}
-	if s.showsCode(lost); s.M.view().Committed.Index != 5 || s.M.trace.step(s.M.at-1).Committed.Index != 4 {
+	if s.showsCode(lost); s.M.Viewer.View().Committed.Index != 5 || s.M.Viewer.Step(s.M.Viewer.At()-1).Committed.Index != 4 {
 		s.T.Errorf("the put is not lost in this step:\n%s", s.M.View())
 	}
 }
@@ -274,7 +274,7 @@ func loadsTwoSnapshots(s *screen) {
 func losesANewMember(s *screen) {
 	for _, place := range []string{"raft.go:226", "raft.go:303"} {
 		s.Do(labtest.Lines("cluster; run 30; add 4; run 5")...)
-		s.M.selectNode(4)
+		s.M.Viewer.SelectNode(4)
 		s.Enter(place)
 		s.Press("c")
 		s.showsCode("n4 has died before " + place)

@@ -13,25 +13,22 @@ import (
 // This file has what differs in "raftviz debug raftexample". raftviz knows when that program takes a snapshot, so the keys for a
 // snapshot propose enough entries.
 
-// runsExample reports whether the nodes are processes of the raftexample that raftviz has downloaded.
-func (s *shown) runsExample() bool { return s.runsProgram() && s.trace.lab.Program().Example != nil }
-
 // snapshotObstacle returns the obstacle for a snapshot on a node.
 func (m *Model) snapshotObstacle(id view.NodeID) offer.Obstacle {
-	if !m.runsExample() {
-		return offer.Snapshot(m.view(), id)
+	if !m.Viewer.RunsExample() {
+		return offer.Snapshot(m.Viewer.View(), id)
 	}
-	if o := offer.Node(m.view(), id); o.Exists() {
+	if o := offer.Node(m.Viewer.View(), id); o.Exists() {
 		return o
 	}
-	return offer.Put(m.view())
+	return offer.Put(m.Viewer.View())
 }
 
 // titleOfExample adds the values of raftexample's two variables to its name, if the user has set them. In a narrow header, they
 // replace the name.
 func (m *Model) titleOfExample(name string) string {
 	const widthForBoth = 130
-	t := m.trace.lab.Processes().Thresholds
+	t := m.Viewer.Lab().Processes().Thresholds
 	switch values := fmt.Sprintf("snapshot=%d catchup=%d", t.Snapshot, t.CatchUp); {
 	case !t.AreSet():
 		return name
@@ -43,11 +40,11 @@ func (m *Model) titleOfExample(name string) string {
 }
 
 // entriesToFill returns the number of new entries after which raftexample has taken a snapshot, and has compacted all older ones.
-func (s *shown) entriesToFill() int {
-	if t := s.trace.lab.Processes().Thresholds; t.AreSet() {
+func (m *Model) entriesToFill() int {
+	if t := m.Viewer.Lab().Processes().Thresholds; t.AreSet() {
 		return int(max(t.Snapshot, t.CatchUp)) + 1
 	}
-	return s.trace.lab.Program().Example.SnapshotEntries
+	return m.Viewer.Lab().Program().Example.SnapshotEntries
 }
 
 // fillLines returns the commands after which raftexample has taken a snapshot on a node, and has compacted an index. The node can be
@@ -61,10 +58,10 @@ func fillLines(m *Model, node string, index uint64) []string {
 
 // exampleSnapshotNode returns the node that a line asks for a snapshot, if the nodes are raftexample. Otherwise it returns 0.
 func (m *Model) exampleSnapshotNode(line string) view.NodeID {
-	if !m.runsExample() {
+	if !m.Viewer.RunsExample() {
 		return 0
 	}
-	c, err := (&command.Parser{View: m.view()}).Parse(line)
+	c, err := (&command.Parser{View: m.Viewer.View()}).Parse(line)
 	if err != nil || !c.Spec.Does(command.TakesSnapshot) {
 		return 0
 	}
@@ -74,19 +71,19 @@ func (m *Model) exampleSnapshotNode(line string) view.NodeID {
 // fillUntilSnapshot takes the place of the command "snapshot". One undo takes back its commands.
 func fillUntilSnapshot(m *Model, id view.NodeID) {
 	if o := m.snapshotObstacle(id); o.Exists() {
-		m.ShowError(m.joined(m.Say(o.Why), m.remedy(o)))
+		m.Status.ShowError(m.Status.Join(m.Say(o.Why), m.remedy(o)))
 		return
 	}
 	m.Pause()
-	next := m.view().Node(m.view().ClientNode()).Log.Last() + 1
+	next := m.Viewer.View().Node(m.Viewer.View().ClientNode()).Log.Last() + 1
 	runPlan(m, fillLines(m, fmt.Sprint(uint64(id)), next), func(m *Model) {
 		entries := m.entriesToFill()
-		m.ShowTicks(false)
-		m.selectNode(id)
-		m.ClearStatus()
-		m.explain(subject.Sentences(
+		m.Viewer.ShowTicks(false)
+		m.Viewer.SelectNode(id)
+		m.Status.Clear()
+		m.Status.Explain(subject.Sentences(
 			m.F("raftexample needs %d entries for a snapshot, so raftviz has proposed no-op entries.", entries),
-			m.F("The log of %v now begins at index %d.", id, m.view().Node(id).Log.First()),
-			m.F("%s shows the lines.", m.KeyOf(keyaction.NextLine))))
+			m.F("The log of %v now begins at index %d.", id, m.Viewer.View().Node(id).Log.First()),
+			m.F("%s shows the lines.", m.Keys.Of(keyaction.NextLine))))
 	})
 }

@@ -67,12 +67,12 @@ func fillsForASnapshot(s *screen) {
 	s.Press("Z")
 	s.Shows("no node leads")
 	s.Do("cluster names=a,b,c", "until leader != 0", "settle")
-	before := s.M.at
+	before := s.M.Viewer.At()
 	s.Press("Z")
 	s.Shows("no-op entries", "The log of c now begins")
 	s.Press("u")
-	if s.M.at != before {
-		s.T.Errorf("undo goes to step %d, want %d", s.M.at, before)
+	if s.M.Viewer.At() != before {
+		s.T.Errorf("undo goes to step %d, want %d", s.M.Viewer.At(), before)
 	}
 }
 

@@ -30,7 +30,7 @@ func raftexampleItems(m *Model) []Item {
 		return nil
 	}
 	it := Item{Does: m.T("etcd's raftexample"), Line: m.T("the real program, line by line, with six tours"), Act: offerExample}
-	if runs := findScreen(m, (*Model).runsExample); runs != nil {
+	if runs := findScreen(m, func(m *Model) bool { return m.Viewer.RunsExample() }); runs != nil {
 		it.Act = func(m *Model) {
 			returnTo(runs)(m)
 			openTours(runs)

@@ -72,7 +72,7 @@ func (t *lineTour) start(m *Model) {
 	if m.home != nil {
 		closeHome(m)
 	}
-	if m.Refuse(whyNoLines(m)) {
+	if m.Status.Refuse(whyNoLines(m)) {
 		return
 	}
 	m.Pause()
@@ -83,7 +83,7 @@ func (t *lineTour) start(m *Model) {
 	run(t.scene, func() {
 		first := 0
 		if len(t.scene) > 1 {
-			first = m.at + 1
+			first = m.Viewer.At() + 1
 		}
 		run(append(m.linesToNameTour(), t.action...), func() { t.showFirstStop(m, first) })
 	})
@@ -93,7 +93,7 @@ func (t *lineTour) start(m *Model) {
 // unless the user has changed it.
 func (m *Model) linesToNameTour() (lines []string) {
 	taken := map[string]bool{}
-	for _, b := range m.state.Branches {
+	for _, b := range m.Viewer.State().Branches {
 		if b.Name == m.tourBranch {
 			lines = append(lines, "delete-branch "+b.Name)
 		} else {
@@ -104,7 +104,7 @@ func (m *Model) linesToNameTour() (lines []string) {
 	for i := 2; taken[name]; i++ {
 		name = "tour-" + strconv.Itoa(i)
 	}
-	return append(lines, "rename-branch "+m.state.Branch.Name+" "+name)
+	return append(lines, "rename-branch "+m.Viewer.State().Branch.Name+" "+name)
 }
 
 // noteChangeOfTour makes the branch of the last tour the user's own, if a command has changed it.
@@ -115,25 +115,25 @@ func (m *Model) noteChangeOfTour(before []session.Branch) {
 		}
 		return -1
 	}
-	if m.tourBranch != "" && newestIn(before) != newestIn(m.state.Branches) {
+	if m.tourBranch != "" && newestIn(before) != newestIn(m.Viewer.State().Branches) {
 		m.tourBranch = ""
 	}
 }
 
 // showFirstStop finds the lines of the stops, from a step on.
 func (t *lineTour) showFirstStop(m *Model, step int) {
-	run := tourRun{lineTour: t, lab: m.trace.lab, end: m.trace.newest()}
+	run := tourRun{lineTour: t, lab: m.Viewer.Lab(), end: m.Viewer.Newest()}
 	for _, stop := range t.stops {
 		log := m.logOf(stop.node)
 		later := log.Lines[log.First(step):]
 		i := slices.IndexFunc(later, func(l *linelog.Line) bool { return stop.isAt(l, run.lab) })
 		if i < 0 {
-			m.ShowError(m.F("the tour cannot go on: %v has not run %s in %s", stop.node, stop.call, stop.function))
+			m.Status.ShowError(m.F("the tour cannot go on: %v has not run %s in %s", stop.node, stop.call, stop.function))
 			return
 		}
 		run.lines, step = append(run.lines, later[i]), later[i].Step
 	}
-	m.tour, m.tourBranch = run, m.state.Branch.Name
+	m.tour, m.tourBranch = run, m.Viewer.State().Branch.Name
 	m.tour.showStop(m)
 }
 
@@ -154,7 +154,7 @@ func (r *tourRun) showStop(m *Model) {
 
 // isTouring reports whether the screen shows a walk in the steps of a tour. The user can have left its stop with the walk's keys.
 func (m *Model) isTouring() bool {
-	return m.tour.lineTour != nil && m.tour.lab == m.trace.lab && m.tour.end == m.trace.newest() && (m.shownWalk() != nil || m.tour.isAtFiles(m))
+	return m.tour.lineTour != nil && m.tour.lab == m.Viewer.Lab() && m.tour.end == m.Viewer.Newest() && (m.shownWalk() != nil || m.tour.isAtFiles(m))
 }
 
 // caption returns the sentence of the shown stop, "" at another line.
@@ -179,13 +179,13 @@ func (r *tourRun) move(m *Model, by int) {
 
 // leave is what esc does in a tour. The first press only says what the next one does.
 func (r *tourRun) leave(m *Model) {
-	warning := m.F("Press %s again to end the tour, or %s for its next stop.", m.KeyOf(keyaction.Leave), m.KeyOf(keyaction.Step))
-	if m.status.Note == warning {
+	warning := m.F("Press %s again to end the tour, or %s for its next stop.", m.Keys.Of(keyaction.Leave), m.Keys.Of(keyaction.Step))
+	if m.Status.Current().Note == warning {
 		r.finish(m)
 		return
 	}
-	m.ClearStatus()
-	m.explain(warning)
+	m.Status.Clear()
+	m.Status.Explain(warning)
 }
 
 // finish ends the tour, and shows its last step.
@@ -193,15 +193,15 @@ func (r *tourRun) finish(m *Model) {
 	next := r.next
 	r.close()
 	m.returnToNewest(func(m *Model) {
-		m.ClearStatus()
-		m.explain(subject.Sentences(m.T("The tour has ended."), next(m), m.F(":%s has six tours.", examplesWord)))
+		m.Status.Clear()
+		m.Status.Explain(subject.Sentences(m.T("The tour has ended."), next(m), m.F(":%s has six tours.", examplesWord)))
 	})
 }
 
 // supplyTourKeys lets the keys for a step and for going back move between the stops during a tour.
 func supplyTourKeys(m *Model) {
 	for id, by := range map[keyaction.ID]int{keyaction.Step: 1, keyaction.Back: -1} {
-		usual := *m.row(id)
+		usual := *m.Keys.row(id)
 		do := func(m *Model) {
 			if m.isTouring() {
 				m.inTurn(func(m *Model) { m.tour.move(m, by) })
@@ -209,7 +209,7 @@ func supplyTourKeys(m *Model) {
 				usual.do(m)
 			}
 		}
-		m.Supply(id, do, func(m *Model) string { return Unless(m.isTouring(), usual.whyNot(m)) })
+		m.Keys.Supply(id, do, func(m *Model) string { return Unless(m.isTouring(), usual.whyNot(m)) })
 	}
 }
 
@@ -219,7 +219,7 @@ func (m *Model) tourHints() []frame.Hint {
 	if m.tour.isAtFiles(m) {
 		return []frame.Hint{next, previous}
 	}
-	if m.isInExact() || m.hasSelected() || m.walk.line.IsFatal {
+	if m.Viewer.IsInExact() || m.Viewer.HasSelected() || m.walk.line.IsFatal {
 		return append([]frame.Hint{next, previous}, m.walkHints()...)
 	}
 	return slices.Concat([]frame.Hint{next}, m.Hints(keyaction.NextLine, keyaction.StepOver, keyaction.StepOut),

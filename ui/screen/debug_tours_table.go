@@ -54,7 +54,7 @@ var lineTours = []lineTour{{
 		{4, "raftNode.publishEntries", "ApplyConfChange(", "n4 has got the leader's log, and learns the members by applying it from the first entry on."},
 	},
 	next: func(m *Model) string {
-		return m.F("Press %s to add or remove a member yourself.", m.KeyOf(keyaction.Members))
+		return m.F("Press %s to add or remove a member yourself.", m.Keys.Of(keyaction.Members))
 	},
 }, {
 	title: "A snapshot", scene: withLeader(withSnapshots, "put a 1", "put b 2", "put c 3", "settle"), action: []string{"put d 4", "settle"},
@@ -69,7 +69,7 @@ var lineTours = []lineTour{{
 	},
 	next: func(m *Model) string {
 		return m.F("Four puts of your own cause the next snapshot: press %s for each, then %s and %s.",
-			m.KeyOf(keyaction.Put), m.KeyOf(keyaction.Settle), m.KeyOf(keyaction.NextLine))
+			m.Keys.Of(keyaction.Put), m.Keys.Of(keyaction.Settle), m.Keys.Of(keyaction.NextLine))
 	},
 }, {
 	title:  "A restart",
@@ -85,7 +85,7 @@ var lineTours = []lineTour{{
 		{2, "kvstore.readCommits", "kvStore[", "After this line, the map is as it was before the crash."},
 	},
 	next: func(m *Model) string {
-		return m.F("Press %s to crash a node yourself, then %s and %s.", m.KeyOf(keyaction.Crash), m.KeyOf(keyaction.Restart), m.KeyOf(keyaction.NextLine))
+		return m.F("Press %s to crash a node yourself, then %s and %s.", m.Keys.Of(keyaction.Crash), m.Keys.Of(keyaction.Restart), m.Keys.Of(keyaction.NextLine))
 	},
 }, {
 	title: "A crash between two lines",
@@ -105,13 +105,13 @@ var lineTours = []lineTour{{
 		{3, "kvstore.readCommits", "kvStore[", "raft replays the old a=1. Until n3 catches up, it serves a=1 with b=4, which never existed."},
 	},
 	next: func(m *Model) string {
-		return m.F("In any walk or tour, %s crashes the node before the shown line.", m.KeyOf(keyaction.Crash))
+		return m.F("In any walk or tour, %s crashes the node before the shown line.", m.Keys.Of(keyaction.Crash))
 	},
 }}
 
 func adviseOwnPut(m *Model) string {
 	if m.curlLine() != "" {
-		return m.F("Put a key with %s, or with curl in another terminal; :save FILE keeps both.", m.KeyOf(keyaction.Put))
+		return m.F("Put a key with %s, or with curl in another terminal; :save FILE keeps both.", m.Keys.Of(keyaction.Put))
 	}
-	return m.F("Press %s to put a key yourself, and %s for its lines.", m.KeyOf(keyaction.Put), m.KeyOf(keyaction.NextLine))
+	return m.F("Press %s to put a key yourself, and %s for its lines.", m.Keys.Of(keyaction.Put), m.Keys.Of(keyaction.NextLine))
 }

@@ -64,7 +64,7 @@ func TestEachTourOfRaftexampleShowsItsStops(t *testing.T) {
 				s.Press("J", " ")
 			}
 			s.Shows("The tour has ended")
-			if s.Press(" "); s.M.Past() || s.M.Status().Error {
+			if s.Press(" "); s.M.Viewer.Past() || s.M.Status.Current().Error {
 				t.Errorf("the user cannot go on:\n%s", s.M.View())
 			}
 		})
@@ -79,7 +79,7 @@ func TestEachTourOfRaftexampleShowsItsStops(t *testing.T) {
 // crashesAtTheStop also restarts the node, and returns to the stop.
 func crashesAtTheStop(s *screen) {
 	s.T.Helper()
-	line, caption := s.M.walk.line, s.M.Status().Note
+	line, caption := s.M.walk.line, s.M.Status.Current().Note
 	if line.IsFatal {
 		return
 	}
@@ -88,7 +88,7 @@ func crashesAtTheStop(s *screen) {
 	s.Press("R")
 	s.showsCode("▶ func main()")
 	s.Press("u", "u")
-	if s.M.walk.line != line || s.M.Status().Note != caption {
+	if s.M.walk.line != line || s.M.Status.Current().Note != caption {
 		s.T.Fatalf("u has not returned to the stop:\n%s", s.M.View())
 	}
 }
@@ -96,7 +96,7 @@ func crashesAtTheStop(s *screen) {
 func replacesTheLastTour(s *screen) {
 	hasBranches := func(want string) {
 		s.T.Helper()
-		if got := fmt.Sprint(say.Each(s.M.state.Branches, func(b session.Branch) string { return b.Name })); got != want {
+		if got := fmt.Sprint(say.Each(s.M.Viewer.State().Branches, func(b session.Branch) string { return b.Name })); got != want {
 			s.T.Fatalf("the branches are %s, want %s", got, want)
 		}
 	}
@@ -182,7 +182,7 @@ func TestRaftexampleFromTheHomeScreenRecordsCurlAndEndsWithItsScreen(t *testing.
 		succeed(t, err)
 	}
 
-	peer := netip.MustParseAddrPort(strings.TrimPrefix(u.M.trace.lab.Processes().URL(1), "http://"))
+	peer := netip.MustParseAddrPort(strings.TrimPrefix(u.M.Viewer.Lab().Processes().URL(1), "http://"))
 	own := netip.AddrPortFrom(peer.Addr(), peer.Port()+1).String()
 	u.run("curl -L http://"+own+"/direct -XPUT -d 1", "204")
 	u.Enter("tick 1")

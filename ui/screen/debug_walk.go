@@ -38,12 +38,12 @@ type lineWalk struct {
 func (w *lineWalk) close() { *w = lineWalk{} }
 
 // placeIn returns the place of the walk, also if view 2 shows the loop instead. It is nil unless that is in the shown step.
-func (w *lineWalk) placeIn(s *shown) *linewalk.Place {
-	if w.line == nil || w.lab != s.trace.lab || w.line.Step != s.at {
+func (w *lineWalk) placeIn(m *Model) *linewalk.Place {
+	if w.line == nil || w.lab != m.Viewer.Lab() || w.line.Step != m.Viewer.At() {
 		return nil
 	}
-	log := s.logOf(w.node)
-	first := log.First(s.at)
+	log := m.logOf(w.node)
+	first := log.First(m.Viewer.At())
 	if i := slices.Index(log.Lines[first:], w.line); i >= 0 {
 		return &linewalk.Place{Log: log, Index: first + i}
 	}
@@ -68,37 +68,32 @@ func walkKeys() []binding {
 	return rows
 }
 
-// recordsLines reports whether the nodes are processes that record their lines.
-func (s *shown) recordsLines() bool {
-	return s.runsProgram() && s.trace.lab.Lines(0) != nil
-}
-
 func whyNoLines(m *Model) string {
-	return Unless(m.recordsLines(), m.T("these nodes do not record their lines"))
+	return Unless(m.Viewer.RecordsLines(), m.T("these nodes do not record their lines"))
 }
 
 // logOf returns the lines of a node in the steps that the screen has.
-func (s *shown) logOf(id view.NodeID) linewalk.Log {
-	all := s.trace.lab.Lines(id)
+func (m *Model) logOf(id view.NodeID) linewalk.Log {
+	all := m.Viewer.Lab().Lines(id)
 	log := linewalk.Log{Node: id, Lines: all.Lines, After: all.After}
-	log.Lines = log.Lines[log.First(s.trace.oldest):log.First(s.trace.len)]
+	log.Lines = log.Lines[log.First(m.Viewer.Oldest()):log.First(m.Viewer.Len())]
 	return log
 }
 
 // placeOfNode is the place of the walk, but nil if another node is selected.
-func (v *viewer) placeOfNode() *linewalk.Place {
-	if v.walk.node != v.selected {
+func (m *Model) placeOfNode() *linewalk.Place {
+	if m.walk.node != m.Viewer.Selected() {
 		return nil
 	}
-	return v.walk.placeIn(&v.shown)
+	return m.walk.placeIn(m)
 }
 
 // shownWalk returns the place that view 2 shows, nil for none.
-func (v *viewer) shownWalk() *linewalk.Place {
-	if !v.walk.isOpen || v.page != frame.ReadyPage || v.isCodeCovered() {
+func (m *Model) shownWalk() *linewalk.Place {
+	if !m.walk.isOpen || m.Viewer.Page() != frame.ReadyPage || m.Viewer.IsCodeCovered() {
 		return nil
 	}
-	return v.placeOfNode()
+	return m.placeOfNode()
 }
 
 // updateWalk lets the caption follow when another view or node covers the walk, or uncovers it. It ends a walk whose step the user
@@ -106,14 +101,14 @@ func (v *viewer) shownWalk() *linewalk.Place {
 func (m *Model) updateWalk() {
 	switch isShown := m.shownWalk() != nil; {
 	case m.Busy():
-	case m.walk.placeIn(&m.shown) == nil:
+	case m.walk.placeIn(m) == nil:
 		m.walk.close()
 	case isShown && !m.walk.isTold:
 		m.tellLine("")
 	case !isShown && m.walk.isTold:
-		if m.status.Note == m.walk.caption {
-			m.ClearStatus()
-			m.tell(m.at)
+		if m.Status.Current().Note == m.walk.caption {
+			m.Status.Clear()
+			m.tell(m.Viewer.At())
 		}
 		m.walk.isTold = false
 	}
@@ -123,25 +118,25 @@ func (m *Model) updateWalk() {
 // be running.
 func (m *Model) openWalk(id view.NodeID, line *linelog.Line, lead string) {
 	m.Pause()
-	returns, wasShown := !m.Past() || m.walk.returns, m.walk.isTold
+	returns, wasShown := !m.Viewer.Past() || m.walk.returns, m.walk.isTold
 	show := func() {
 		if !wasShown {
-			m.closeExact()
-			m.zoom = false
+			m.Viewer.CloseExact()
+			m.Viewer.Zoom(false)
 		}
-		m.selectNode(id)
-		m.ShowTicks(false)
-		m.showCode()
-		m.walk = lineWalk{lab: m.trace.lab, node: id, line: line, isOpen: true, returns: returns}
+		m.Viewer.SelectNode(id)
+		m.Viewer.ShowTicks(false)
+		m.Viewer.ShowCode()
+		m.walk = lineWalk{lab: m.Viewer.Lab(), node: id, line: line, isOpen: true, returns: returns}
 		m.tellLine(lead)
 	}
-	if line.Step == m.at {
+	if line.Step == m.Viewer.At() {
 		show()
 		return
 	}
-	m.seenUpTo = max(m.seenUpTo, m.at)
+	m.Viewer.NoteSeen()
 	m.Begin(fmt.Sprint("goto ", line.Step), func(out Outcome) {
-		if m.at == line.Step {
+		if m.Viewer.At() == line.Step {
 			show()
 		} else {
 			m.report(out, 0)
@@ -151,7 +146,7 @@ func (m *Model) openWalk(id view.NodeID, line *linelog.Line, lead string) {
 
 // looksBack reports whether only the walk has led to the earlier step that is shown.
 func (m *Model) looksBack() bool {
-	return m.Past() && m.walk.returns && m.walk.placeIn(&m.shown) != nil
+	return m.Viewer.Past() && m.walk.returns && m.walk.placeIn(m) != nil
 }
 
 // returnsBefore ends such a look before a command that changes the cluster, and then goes on with an action. It reports whether it does.
@@ -168,44 +163,45 @@ func (m *Model) returnsBefore(line string, then Action) bool {
 
 // returnToNewest ends the walk, and shows the newest step with the same node.
 func (m *Model) returnToNewest(then Action) {
-	selected := m.selected
+	selected := m.Viewer.Selected()
 	m.walk.close()
 	m.Begin(toNewest, func(Outcome) {
-		m.selectNode(selected)
+		m.Viewer.SelectNode(selected)
 		then(m)
 	})
 }
 
 func (m *Model) tellLine(lead string) {
-	m.ClearStatus()
+	m.Status.Clear()
 	m.transit.pictures = nil // they are of earlier steps, which have no walk
 	caption := subject.Sentences(lead, subject.Sentences(walkpane.Caption(m.Frame())...))
 	if fatal := m.tellFatalLine(); fatal != "" {
 		caption = subject.Sentences(fatal, lead)
 	}
 	if caption = cmp.Or(m.tour.caption(m), caption); caption != "" {
-		m.explain(caption)
+		m.Status.Explain(caption)
 	}
-	m.walk.isTold, m.walk.caption = true, m.status.Note
+	m.walk.isTold, m.walk.caption = true, m.Status.Current().Note
 }
 
 // leaveWalk deselects the line, or else returns to the loop. That is after the step, so its mark can stand on a later line.
 func leaveWalk(m *Model) {
 	if m.selectsIn(frame.SourcePane) {
-		m.cursors[frame.SourcePane] = frame.Item{}
+		m.Viewer.Deselect(frame.SourcePane)
 		return
 	}
 	if m.isTouring() {
 		m.tour.leave(m)
 		return
 	}
-	m.walk.isOpen, m.zoom = false, false
+	m.walk.isOpen = false
+	m.Viewer.Zoom(false)
 	if m.looksBack() {
-		m.returnToNewest(func(m *Model) { m.tell(m.at) })
+		m.returnToNewest(func(m *Model) { m.tell(m.Viewer.At()) })
 		return
 	}
-	m.ClearStatus()
-	m.explain(m.F("This is the loop after all lines of step %d. Press %s to return to the walk.", m.at, m.KeyOf(keyaction.NextLine)))
+	m.Status.Clear()
+	m.Status.Explain(m.F("This is the loop after all lines of step %d. Press %s to return to the walk.", m.Viewer.At(), m.Keys.Of(keyaction.NextLine)))
 }
 
 // beginning returns the place at which a walk begins: where it was closed, or at what the user has just caused. A node that works
@@ -215,11 +211,11 @@ func (m *Model) beginning() *linewalk.Place {
 	if p := m.placeOfNode(); p != nil {
 		return p
 	}
-	cause := linewalk.Cause(m.trace.step, m.trace.oldest, m.at, m.selected, m.chosen || m.pinned)
-	isFresh := cause != nil && cause.Command == m.trace.step(m.at).Command
-	n, log := m.node(), m.logOf(m.selected)
-	index := log.First(m.at + 1)
-	ready := frame.ReadySteps(m.trace.step, m.selected, m.trace.oldest, m.at)
+	cause := linewalk.Cause(m.Viewer.Step, m.Viewer.Oldest(), m.Viewer.At(), m.Viewer.Selected(), m.Viewer.Choice().Chosen || m.Viewer.Choice().Pinned)
+	isFresh := cause != nil && cause.Command == m.Viewer.Step(m.Viewer.At()).Command
+	n, log := m.Viewer.Node(), m.logOf(m.Viewer.Selected())
+	index := log.First(m.Viewer.At() + 1)
+	ready := frame.ReadySteps(m.Viewer.Step, m.Viewer.Selected(), m.Viewer.Oldest(), m.Viewer.At())
 	switch isWorking := n.Ready != nil || n.ReadyWaiting; {
 	case !n.Up && !isFresh:
 		index--
@@ -240,15 +236,15 @@ func (m *Model) beginning() *linewalk.Place {
 // hasJustRunAfter reports whether the user has let the cluster run directly after a cause, such as a put, and has not turned to a node
 // since. cause can be nil.
 func (m *Model) hasJustRunAfter(cause *view.Step) bool {
-	return cause != nil && cause.Step > 0 && !m.chosen && m.trace.step(m.at).Command == cause.Command+1
+	return cause != nil && cause.Step > 0 && !m.Viewer.Choice().Chosen && m.Viewer.Step(m.Viewer.At()).Command == cause.Command+1
 }
 
 // beginWalk opens the walk at its beginning.
 func beginWalk(m *Model) {
 	m.Pause()
-	lead := m.F("▶ runs next; %s runs it.", m.KeyOf(keyaction.NextLine))
+	lead := m.F("▶ runs next; %s runs it.", m.Keys.Of(keyaction.NextLine))
 	if p := m.beginning(); p != nil {
-		if !m.view().Node(p.Node).Up {
+		if !m.Viewer.View().Node(p.Node).Up {
 			lead = m.F("%v is down, and has run these lines before that.", p.Node)
 		}
 		m.openWalk(p.Node, p.Line(), lead)
@@ -259,7 +255,7 @@ func beginWalk(m *Model) {
 
 // walkAfterStep opens the walk at the first line that the selected node runs after the shown step.
 func (m *Model) walkAfterStep(lead string) {
-	id, after := m.selected, m.at
+	id, after := m.Viewer.Selected(), m.Viewer.At()
 	m.runToLine(id, lead, func() *linelog.Line {
 		log := m.logOf(id)
 		return log.LineAt(log.First(after + 1))
@@ -277,15 +273,15 @@ func walkOn(move linewalk.Move) Action {
 		id, line := from.Node, from.Line()
 		find := func() (*linelog.Line, *linelog.Goroutine) {
 			log := m.logOf(id)
-			return log.Find(line, move, m.trace.newest(), func(l *linelog.Line) bool { return m.breakpointAt(id, l) != nil })
+			return log.Find(line, move, m.Viewer.Newest(), func(l *linelog.Line) bool { return m.breakpointAt(id, l) != nil })
 		}
 		stack := from.Stack()
 		if move == linewalk.Out {
 			stack = stack[:len(stack)-1]
 		}
-		if _, waits := find(); waits != nil && !walkpane.RunsLoop(m.content(), stack) { // only the loop is sure to come there
-			m.ShowError(m.F("this goroutine has not come that far: it waits at %s; %s shows what runs next",
-				walkpane.PlaceOf(waits.Stack[len(waits.Stack)-1]), m.KeyOf(keyaction.NextLine)))
+		if _, waits := find(); waits != nil && !walkpane.RunsLoop(m.content(&m.Viewer), stack) { // only the loop is sure to come there
+			m.Status.ShowError(m.F("this goroutine has not come that far: it waits at %s; %s shows what runs next",
+				walkpane.PlaceOf(waits.Stack[len(waits.Stack)-1]), m.Keys.Of(keyaction.NextLine)))
 			return
 		}
 		m.runToLine(id, "", func() *linelog.Line { next, _ := find(); return next })
@@ -297,19 +293,19 @@ const maxWalkSteps = 2000
 
 // runToLine makes steps until find returns a line of a node, and opens the walk there. One undo takes back all of them.
 func (m *Model) runToLine(id view.NodeID, lead string, find func() *linelog.Line) {
-	start := m.trace.newest()
+	start := m.Viewer.Newest()
 	var proceed func(options ...session.Option)
 	proceed = func(options ...session.Option) {
-		newest := m.trace.newest()
+		newest := m.Viewer.Newest()
 		switch line := find(); {
 		case line != nil:
 			m.openWalk(id, line, cmp.Or(m.nameStop(m.breakpointAt(id, line)), lead))
-		case !m.trace.step(newest).View.Node(id).Up:
-			m.ShowError(m.F("%v runs no further line, because it is down; %s restarts it, %s goes back, and %s selects another node",
-				id, m.KeyOf(keyaction.Restart), m.KeyOf(keyaction.PreviousLine), m.KeyOf(keyaction.NextNode)))
+		case !m.Viewer.Step(newest).View.Node(id).Up:
+			m.Status.ShowError(m.F("%v runs no further line, because it is down; %s restarts it, %s goes back, and %s selects another node",
+				id, m.Keys.Of(keyaction.Restart), m.Keys.Of(keyaction.PreviousLine), m.Keys.Of(keyaction.NextNode)))
 		case newest-start >= maxWalkSteps:
-			m.ShowError(m.F("%v has not come to such a line in %s; %s takes them back", id, m.steps(maxWalkSteps), m.KeyOf(keyaction.Undo)))
-		case m.Past():
+			m.Status.ShowError(m.F("%v has not come to such a line in %s; %s takes them back", id, m.Status.Steps(maxWalkSteps), m.Keys.Of(keyaction.Undo)))
+		case m.Viewer.Past():
 			m.Begin(toNewest, func(Outcome) { proceed() })
 		default:
 			m.Begin("step", func(out Outcome) {
@@ -327,16 +323,16 @@ func (m *Model) runToLine(id view.NodeID, lead string, find func() *linelog.Line
 // walkBack goes to the previous line. Without a walk, that is the last line that the node has run.
 func walkBack(m *Model) {
 	m.Pause()
-	log := m.logOf(m.selected)
-	index := log.First(m.at + 1)
+	log := m.logOf(m.Viewer.Selected())
+	index := log.First(m.Viewer.At() + 1)
 	if p := m.shownWalk(); p != nil {
 		index = p.Index
 	}
 	if index == 0 {
-		m.ShowError(m.F("no earlier line of %v is kept", m.selected))
+		m.Status.ShowError(m.F("no earlier line of %v is kept", m.Viewer.Selected()))
 		return
 	}
-	m.openWalk(m.selected, log.Lines[index-1], "")
+	m.openWalk(m.Viewer.Selected(), log.Lines[index-1], "")
 }
 
 // otherEnd returns the line at the other end of the channel that the caption names, nil for none.
@@ -345,7 +341,7 @@ func (m *Model) otherEnd() *linelog.Line {
 	if p == nil {
 		return nil
 	}
-	switch sender, send := p.Transfer(m.trace.lab.Lines(p.Node).Send); {
+	switch sender, send := p.Transfer(m.Viewer.Lab().Lines(p.Node).Send); {
 	case send == nil:
 		return nil
 	case send.Receiver == p.Line():
@@ -362,31 +358,31 @@ func followSend(m *Model) {
 		beginWalk(m)
 		return
 	}
-	log := m.trace.lab.Lines(p.Node)
-	rest := p.Lines[p.Index:p.First(m.at+1)]
+	log := m.Viewer.Lab().Lines(p.Node)
+	rest := p.Lines[p.Index:p.First(m.Viewer.At()+1)]
 	switch i := slices.IndexFunc(rest, func(l *linelog.Line) bool { return log.Send(l) != nil }); {
 	case m.otherEnd() != nil:
 		m.openWalk(p.Node, m.otherEnd(), "")
 	case i > 0:
 		m.openWalk(p.Node, rest[i], "")
 	case i == 0:
-		m.ShowError(m.F("no line of your module has received this value so far; %s shows what runs next", m.KeyOf(keyaction.NextLine)))
+		m.Status.ShowError(m.F("no line of your module has received this value so far; %s shows what runs next", m.Keys.Of(keyaction.NextLine)))
 	default:
-		m.ShowError(m.F("no further line of this step sends on a channel; %s shows what runs next", m.KeyOf(keyaction.NextLine)))
+		m.Status.ShowError(m.F("no further line of this step sends on a channel; %s shows what runs next", m.Keys.Of(keyaction.NextLine)))
 	}
 }
 
 // walkHints returns the keys of the bottom line during a walk.
 func (m *Model) walkHints() []frame.Hint {
 	leave, stop := m.hintFor(keyaction.Leave, m.Within("key", "loop")), m.hintFor(keyaction.Breakpoint, m.T("break here"))
-	if m.isInExact() {
+	if m.Viewer.IsInExact() {
 		return m.Hints(keyaction.NextLine, keyaction.PreviousLine, keyaction.StepOver, keyaction.StepOut, keyaction.Inspect)
 	}
-	if m.hasSelected() {
+	if m.Viewer.HasSelected() {
 		leave.Does = m.Within("key", "back")
 		return slices.Concat([]frame.Hint{m.hintFor(keyaction.Inspect, m.Within("key", "go there")), stop}, m.Hints(keyaction.NextLine, keyaction.Calls), []frame.Hint{leave})
 	}
-	if m.walk.line.IsFatal && !m.Past() {
+	if m.walk.line.IsFatal && !m.Viewer.Past() {
 		return append(m.Hints(keyaction.Restart, keyaction.Undo, keyaction.PreviousLine, keyaction.Calls), leave)
 	}
 	keys := slices.Concat(m.Hints(keyaction.NextLine, keyaction.PreviousLine), []frame.Hint{m.hintFor(keyaction.Crash, m.T("crash here"))},
@@ -399,8 +395,8 @@ func (m *Model) walkHints() []frame.Hint {
 
 // keyAfterRequest names the keys that go on after a request or a start. A program also has the lines of these.
 func keyAfterRequest(m *Model) string {
-	if !m.recordsLines() {
+	if !m.Viewer.RecordsLines() {
 		return keyToGoOn(m)
 	}
-	return m.F("Press %s for its lines, or %s for the next Ready.", m.KeyOf(keyaction.NextLine), m.KeyOf(keyaction.NextReady))
+	return m.F("Press %s for its lines, or %s for the next Ready.", m.Keys.Of(keyaction.NextLine), m.Keys.Of(keyaction.NextReady))
 }

@@ -23,8 +23,8 @@ func (m *Model) placeOrLastLine() *linewalk.Place {
 	if p := m.shownWalk(); p != nil {
 		return p
 	}
-	log := m.logOf(m.selected)
-	if index := log.First(m.at+1) - 1; index >= 0 {
+	log := m.logOf(m.Viewer.Selected())
+	if index := log.First(m.Viewer.At()+1) - 1; index >= 0 {
 		return &linewalk.Place{Log: log, Index: index}
 	}
 	return nil
@@ -35,7 +35,7 @@ func openCalls(m *Model) {
 	m.Pause()
 	p := cmp.Or(m.beginning(), m.placeOrLastLine())
 	if p == nil {
-		m.ShowError(m.F("no earlier line of %v is kept", m.selected))
+		m.Status.ShowError(m.F("no earlier line of %v is kept", m.Viewer.Selected()))
 		return
 	}
 	openCallsAt(m, p, linesInMenu)
@@ -87,7 +87,7 @@ func (me callsMenu) show(m *Model, f *frame.Frame) {
 func openFunctions(m *Model, from *linewalk.Place) {
 	var items []Item
 	file := ""
-	for _, head := range m.trace.lab.Lines(from.Node).Functions {
+	for _, head := range m.Viewer.Lab().Lines(from.Node).Functions {
 		if head.File != file {
 			file = head.File
 			items = append(items, Item{Does: filepath.Base(file), IsHeading: true})
@@ -102,19 +102,19 @@ func openFunctions(m *Model, from *linewalk.Place) {
 }
 
 // itemOfWalk returns the line of the walk as an item of the code pane, the zero Item unless that pane has the walk and the focus.
-func (v *viewer) itemOfWalk() frame.Item {
-	p := v.shownWalk()
-	if p == nil || v.pane() != frame.SourcePane {
+func (m *Model) itemOfWalk() frame.Item {
+	p := m.shownWalk()
+	if p == nil || m.Viewer.Pane() != frame.SourcePane {
 		return frame.Item{}
 	}
-	return frame.Item{Kind: frame.Code, Step: v.at, Name: filepath.Base(p.Line().File), Number: uint64(p.Line().Line)}
+	return frame.Item{Kind: frame.Code, Step: m.Viewer.At(), Name: filepath.Base(p.Line().File), Number: uint64(p.Line().Line)}
 }
 
 // openRecorded is what enter does for an item of a program that records its lines. It reports false for other items.
 func (m *Model) openRecorded(item frame.Item) bool {
-	isLine := item.Kind == frame.Code && item.Step == m.at && m.shownStack() == nil
+	isLine := item.Kind == frame.Code && item.Step == m.Viewer.At() && m.Viewer.Content().Stack == nil
 	switch title, text := m.describeRecorded(item); {
-	case !m.recordsLines():
+	case !m.Viewer.RecordsLines():
 		return false
 	case isLine:
 		m.inTurn(func(m *Model) { m.walkToLine(item) })
@@ -134,14 +134,14 @@ func (m *Model) openRecorded(item frame.Item) bool {
 // describeRecorded returns the text about a variable, a goroutine or a key of a program, or else about the variables of a walk. It
 // is "" for other items.
 func (m *Model) describeRecorded(item frame.Item) (title, text string) {
-	if !m.recordsLines() || m.isInExact() {
+	if !m.Viewer.RecordsLines() || m.Viewer.IsInExact() {
 		return "", ""
 	}
-	f := m.content()
+	f := m.content(&m.Viewer)
 	if f.Walk != nil {
 		return m.F("variables before line %d", f.Walk.Line().Line), walkpane.ListVariables(f)
 	}
-	return m.F("after step %d", m.at), walkpane.Describe(f, item)
+	return m.F("after step %d", m.Viewer.At()), walkpane.Describe(f, item)
 }
 
 // walkToLine goes to the next recorded run of a line, or else to its last one.
@@ -151,16 +151,16 @@ func (m *Model) walkToLine(item frame.Item) {
 		m.openWalk(p.Node, p.Nearest(isRun), "")
 		return
 	}
-	m.ShowError(m.F("no run of line %d is recorded on %v; %s sets a breakpoint", item.Number, m.selected, m.KeyOf(keyaction.Breakpoint)))
+	m.Status.ShowError(m.F("no run of line %d is recorded on %v; %s sets a breakpoint", item.Number, m.Viewer.Selected(), m.Keys.Of(keyaction.Breakpoint)))
 }
 
 // walkToGoroutine goes to the last line that a goroutine has run.
 func (m *Model) walkToGoroutine(number int) {
-	log := m.logOf(m.selected)
-	line := linewalk.Last(log.Lines[:log.First(m.at+1)], func(l *linelog.Line) bool { return l.Goroutine == number })
+	log := m.logOf(m.Viewer.Selected())
+	line := linewalk.Last(log.Lines[:log.First(m.Viewer.At()+1)], func(l *linelog.Line) bool { return l.Goroutine == number })
 	if line == nil {
-		m.ShowError(m.T("no line of this goroutine is kept"))
+		m.Status.ShowError(m.T("no line of this goroutine is kept"))
 		return
 	}
-	m.openWalk(m.selected, line, "")
+	m.openWalk(m.Viewer.Selected(), line, "")
 }

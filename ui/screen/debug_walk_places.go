@@ -15,13 +15,13 @@ import (
 // walksToPlace goes to the selected node's last run of a line or a function, or else offers to run until it. It reports false if a
 // text names no place. A command keeps its meaning, so a function with the same name needs "func".
 func (m *Model) walksToPlace(text string) bool {
-	id, name := m.selected, strings.TrimPrefix(text, "func ")
-	if !m.recordsLines() || command.Find(text) != nil || strings.Contains(name, " ") {
+	id, name := m.Viewer.Selected(), strings.TrimPrefix(text, "func ")
+	if !m.Viewer.RecordsLines() || command.Find(text) != nil || strings.Contains(name, " ") {
 		return false
 	}
-	sites, err := linelog.SitesNamed(m.trace.lab.Program().Lines, name)
+	sites, err := linelog.SitesNamed(m.Viewer.Lab().Program().Lines, name)
 	if err != nil {
-		m.ShowFailure(err)
+		m.Status.ShowFailure(err)
 	}
 	if err != nil || sites == nil {
 		return err != nil
@@ -38,9 +38,9 @@ func (m *Model) walksToPlace(text string) bool {
 		m.openWalk(id, line, m.F("This is the last recorded run of %s on %v.", name, id))
 		return true
 	}
-	newest, lead := m.trace.newest(), m.F("%v has reached %s.", id, name)
+	newest, lead := m.Viewer.Newest(), m.F("%v has reached %s.", id, name)
 	run := func(m *Model) { m.runToLine(id, lead, func() *linelog.Line { return lastRunSince(newest) }) }
-	about := m.F("It makes at most %s, and %s takes them back.", m.steps(maxWalkSteps), m.KeyOf(keyaction.Undo))
+	about := m.F("It makes at most %s, and %s takes them back.", m.Status.Steps(maxWalkSteps), m.Keys.Of(keyaction.Undo))
 	items := []Item{
 		{Key: "y", Does: m.F("run the cluster until %v gets there", id), About: about, Act: queued(run)},
 		{Key: "n", Does: m.T("stay here"), Act: func(*Model) {}},

@@ -22,26 +22,26 @@ func afterThePutTour(s *screen) {
 func goesToTypedPlaces(s *screen) {
 	afterThePutTour(s)
 	s.Press("J")
-	newest := s.M.trace.newest()
+	newest := s.M.Viewer.Newest()
 	for _, typed := range []string{"raft.go:461", "publishEntries", "rc.publishEntries", "func publishEntries"} {
 		s.Enter(typed)
 		s.showsCode("n2 · ", "last recorded run of "+strings.TrimPrefix(typed, "func "))
 		log := s.M.logOf(2)
 		for _, later := range log.Lines[s.M.shownWalk().Index+1:] {
 			if later.Site == s.M.walk.line.Site {
-				s.T.Errorf("%s goes to step %d, and has run again in step %d", typed, s.M.at, later.Step)
+				s.T.Errorf("%s goes to step %d, and has run again in step %d", typed, s.M.Viewer.At(), later.Step)
 			}
 		}
 	}
 	s.Press("J")
-	if note := s.M.Status().Note; note != "" {
+	if note := s.M.Status.Current().Note; note != "" {
 		s.T.Errorf("a plain line has the caption %q", note)
 	}
 	s.Enter("raft.go:460")
 	s.Shows("the nearest one is at raft.go:4")
 	s.Enter("saveSnap")
 	s.Shows("no run of saveSnap is recorded on n2")
-	if s.Press("n"); s.M.trace.newest() != newest {
+	if s.Press("n"); s.M.Viewer.Newest() != newest {
 		s.T.Error("the cluster has run")
 	}
 	s.Enter("stop")
@@ -67,8 +67,8 @@ func readsAFollower(s *screen) {
 	s.Enter("main")
 	lines := s.M.logOf(2).Lines
 	s.Press("L", "end", "up", "up", "enter")
-	if last := linewalk.Last(lines, func(l *linelog.Line) bool { return l.IsEntry }); s.M.at < last.Step {
-		s.T.Errorf("the calls end in step %d, and the last one is in step %d", s.M.at, last.Step)
+	if last := linewalk.Last(lines, func(l *linelog.Line) bool { return l.IsEntry }); s.M.Viewer.At() < last.Step {
+		s.T.Errorf("the calls end in step %d, and the last one is in step %d", s.M.Viewer.At(), last.Step)
 	}
 	s.Enter("main")
 	openCallsAt(s.M, s.M.shownWalk(), 1)
@@ -103,11 +103,11 @@ func peerHandler() http.Handler {
 	return mux
 }`).open(t)
 	for _, isFirst := range []bool{true, false} {
-		answer, err := http.Get(s.M.trace.lab.Processes().URL(1) + "/ping")
+		answer, err := http.Get(s.M.Viewer.Lab().Processes().URL(1) + "/ping")
 		succeed(t, err)
 		succeed(t, answer.Body.Close())
 		s.Press(")")
-		note := s.M.Status().Note
+		note := s.M.Status.Current().Note
 		if caption, _, warns := strings.Cut(note, "Warning: the nodes talk to each other outside rafthttp"); warns != isFirst || caption == "" || strings.Contains(note, "directly") {
 			t.Errorf("the caption is %q", note)
 		}

@@ -24,10 +24,10 @@ type lineStop struct {
 }
 
 // breakpointAt returns the first breakpoint or watch that stops at a line, nil for none.
-func (s *shown) breakpointAt(id view.NodeID, line *linelog.Line) *breakpoint.Breakpoint {
-	for i, b := range s.state.Breakpoints {
+func (m *Model) breakpointAt(id view.NodeID, line *linelog.Line) *breakpoint.Breakpoint {
+	for i, b := range m.Viewer.State().Breakpoints {
 		if b.StopsAt(id, line) {
-			return &s.state.Breakpoints[i]
+			return &m.Viewer.State().Breakpoints[i]
 		}
 	}
 	return nil
@@ -35,16 +35,16 @@ func (s *shown) breakpointAt(id view.NodeID, line *linelog.Line) *breakpoint.Bre
 
 // stopsOfStep returns the stops of the shown step before and after the place of the walk, node by node. Without a place, all of
 // them come after it.
-func (v *viewer) stopsOfStep() (before, after []lineStop) {
-	if !v.recordsLines() {
+func (m *Model) stopsOfStep() (before, after []lineStop) {
+	if !m.Viewer.RecordsLines() {
 		return nil, nil
 	}
-	for _, n := range v.view().Nodes {
-		log := v.logOf(n.ID)
-		for _, line := range log.Lines[log.First(v.at):log.First(v.at+1)] {
-			if line == v.walk.line {
+	for _, n := range m.Viewer.View().Nodes {
+		log := m.logOf(n.ID)
+		for _, line := range log.Lines[log.First(m.Viewer.At()):log.First(m.Viewer.At()+1)] {
+			if line == m.walk.line {
 				before, after = after, nil
-			} else if v.breakpointAt(n.ID, line) != nil {
+			} else if m.breakpointAt(n.ID, line) != nil {
 				after = append(after, lineStop{n.ID, line})
 			}
 		}
@@ -54,11 +54,11 @@ func (v *viewer) stopsOfStep() (before, after []lineStop) {
 
 // breakpointAfterStep returns the breakpoint at the statement that the loop of a node runs after the shown step, nil for none. The
 // session has stopped for it already, but a walk in this step has not come there yet.
-func (s *shown) breakpointAfterStep(id view.NodeID) *breakpoint.Breakpoint {
-	rd := s.view().Node(id).Ready
-	for i, b := range s.state.Breakpoints {
+func (m *Model) breakpointAfterStep(id view.NodeID) *breakpoint.Breakpoint {
+	rd := m.Viewer.View().Node(id).Ready
+	for i, b := range m.Viewer.State().Breakpoints {
 		if rd != nil && b.Point != nil && b.Point.IsAtLine(id, filepath.Base(rd.Code.File), rd.Code.Next()) {
-			return &s.state.Breakpoints[i]
+			return &m.Viewer.State().Breakpoints[i]
 		}
 	}
 	return nil
@@ -83,17 +83,17 @@ func (m *Model) stopsInLinesOf(id view.NodeID) bool {
 
 // walkToStop opens the walk at the line for which a command has just stopped. The status keeps the reason.
 func (m *Model) walkToStop() {
-	if !m.status.Paused || m.Busy() || m.walk.placeIn(&m.shown) != nil {
+	if !m.Status.Current().Paused || m.Busy() || m.walk.placeIn(m) != nil {
 		return
 	}
-	status := m.status
+	stopped := m.Status.Current()
 	_, stops := m.stopsOfStep()
-	if isCommand(status.Line, runBack) {
+	if isCommand(stopped.Line, runBack) {
 		slices.Reverse(stops)
 	}
 	if len(stops) > 0 {
 		m.openWalk(stops[0].node, stops[0].line, "")
-		m.status = status
+		m.Status.Show(stopped)
 	}
 }
 
@@ -101,11 +101,11 @@ func (m *Model) walkToStop() {
 // a walk, the user stands before the lines of a step that they have caused, and after those of any other step.
 func (m *Model) stopsWithinStep(line string) bool {
 	isForward, isBack := isCommand(line, runForward), isCommand(line, runBack)
-	if !isForward && !isBack || !m.recordsLines() {
+	if !isForward && !isBack || !m.Viewer.RecordsLines() {
 		return false
 	}
 	before, after := m.stopsOfStep()
-	if cause := linewalk.Cause(m.trace.step, m.at, m.at, m.selected, false); m.walk.placeIn(&m.shown) == nil && cause == nil {
+	if cause := linewalk.Cause(m.Viewer.Step, m.Viewer.At(), m.Viewer.At(), m.Viewer.Selected(), false); m.walk.placeIn(m) == nil && cause == nil {
 		before, after = after, nil
 	}
 	stops := after
@@ -130,7 +130,7 @@ func isCommand(line, name string) bool { return command.SpecOf(line) == command.
 // digits from firstKey on.
 func offerWatches(m *Model, firstKey int) []Item {
 	var variables []linelog.Variable
-	if item := m.cursor(m.pane()); item.Kind == frame.Variable {
+	if item := m.Viewer.Cursor(m.Viewer.Pane()); item.Kind == frame.Variable {
 		variables = slices.DeleteFunc(m.variablesAtRest(), func(v linelog.Variable) bool { return v.Name != item.Name })
 	} else if p := m.shownWalk(); p != nil {
 		variables = slices.DeleteFunc(slices.Clone(p.Line().Variables()), func(v linelog.Variable) bool { return !v.IsUsed && !v.IsChanged })
@@ -143,11 +143,11 @@ func offerWatches(m *Model, firstKey int) []Item {
 }
 
 // variablesAtRest returns a copy of the selected node's variables after the shown step.
-func (v *viewer) variablesAtRest() []linelog.Variable {
-	if !v.recordsLines() || v.logOf(v.selected).After(v.at) == nil {
+func (m *Model) variablesAtRest() []linelog.Variable {
+	if !m.Viewer.RecordsLines() || m.logOf(m.Viewer.Selected()).After(m.Viewer.At()) == nil {
 		return nil
 	}
-	return slices.Clone(v.trace.lab.Lines(v.selected).Variables(v.at))
+	return slices.Clone(m.Viewer.Lab().Lines(m.Viewer.Selected()).Variables(m.Viewer.At()))
 }
 
 // variableWatchItems returns a heading and an item for each variable that can be watched, nil if none can.

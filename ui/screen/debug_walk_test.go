@@ -21,6 +21,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/scene"
+	"raftviz/ui/screen/status"
 )
 
 // buildSmallNode builds the files of the small node, without the one for older versions.
@@ -151,8 +152,8 @@ func stopsLaterInTheSameStep(s *screen) {
 		s.Press("X")
 	}
 	s.walksAt("n1", "func readWAL(")
-	if s.M.trace.len != 1 {
-		s.T.Errorf("the cluster has made %d steps", s.M.trace.len-1)
+	if s.M.Viewer.Len() != 1 {
+		s.T.Errorf("the cluster has made %d steps", s.M.Viewer.Len()-1)
 	}
 }
 
@@ -174,7 +175,7 @@ func goesToASelectedLine(s *screen) {
 }
 
 func givesWayToTheUsersKeys(s *screen) {
-	s.M.remap(map[string][]string{"step": {"J"}})
+	s.M.Keys.remap(map[string][]string{"step": {"J"}})
 	s.Press("J")
 	s.ranCommands("step")
 }
@@ -263,11 +264,11 @@ func stopsAtTheNextStatement(s *screen) {
 	s.Do("put x 1", "next")
 	s.Press("J")
 	s.walksAt("n1", "saveSnapshot(rd.Snapshot)")
-	before := s.M.at
+	before := s.M.Viewer.At()
 	s.Press("down", "b", "1", "b", "f")
 	s.walksAt("n1", "saveWAL(rd)")
-	if s.M.at != before+1 {
-		s.T.Errorf("the walk has gone from step %d to %d", before, s.M.at)
+	if s.M.Viewer.At() != before+1 {
+		s.T.Errorf("the walk has gone from step %d to %d", before, s.M.Viewer.At())
 	}
 }
 
@@ -295,10 +296,10 @@ func onlyLooksBack(s *screen) {
 	} {
 		s.Do("put x 1", "settle")
 		s.Press("J")
-		if !s.M.Past() {
+		if !s.M.Viewer.Past() {
 			s.T.Fatal("the handler is in the newest step")
 		}
-		if leave(); s.M.Past() || len(s.M.state.Branches) > 1 {
+		if leave(); s.M.Viewer.Past() || len(s.M.Viewer.State().Branches) > 1 {
 			s.T.Fatalf("the walk has not returned to the newest step:\n%s", s.M.View())
 		}
 	}
@@ -383,7 +384,7 @@ func walksWithRandomKeys(s *screen, count int) {
 		size := sizes[random.IntN(len(sizes))]
 		s.Resize(size[0], size[1])
 		pressed := keys[random.IntN(len(keys))]
-		if pressed == "b,f" && len(s.M.state.Breakpoints) == 0 {
+		if pressed == "b,f" && len(s.M.Viewer.State().Breakpoints) == 0 {
 			continue
 		}
 		s.Press(strings.Split(pressed, ",")...)
@@ -394,7 +395,7 @@ func walksWithRandomKeys(s *screen, count int) {
 		}
 		line := f.Walk.Line()
 		code := strings.Fields(f.Program.Text(line.File, line.Line))[0]
-		view := oneLine(scene.Draw(f, size[0], size[1]).Render(grid.Plain()))
+		view := status.OneLine(scene.Draw(f, size[0], size[1]).Render(grid.Plain()))
 		if !strings.Contains(view, "▶ "+code[:min(len(code), 8)]) || line.Step != f.At || f.Walk.Node != f.Selected {
 			s.T.Fatalf("after %s, the screen does not mark line %d:\n%s", pressed, line.Line, s.M.View())
 		}

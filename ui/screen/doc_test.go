@@ -12,7 +12,7 @@ import (
 type gentle struct{ screen.Mode }
 
 func (g gentle) Start(m *screen.Model, lines []string) {
-	m.Supply(keyaction.Try, func(m *screen.Model) { m.Run("campaign 1") }, screen.WhyBusy)
+	m.Keys.Supply(keyaction.Try, func(m *screen.Model) { m.Run("campaign 1") }, screen.WhyBusy)
 	g.Mode.Start(m, lines)
 }
 

@@ -16,6 +16,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/screen/screentest"
+	"raftviz/ui/screen/status"
 )
 
 // busyEvents returns a screen that shows the events of a busy cluster.
@@ -28,7 +29,7 @@ func busyEvents(t testing.TB, w, h int) *screen {
 }
 
 // selectedEvent returns the selected event, the zero Item for none.
-func (s *screen) selectedEvent() frame.Item { return s.M.cursors[frame.EventsPane] }
+func (s *screen) selectedEvent() frame.Item { return s.M.Viewer.Item(frame.EventsPane) }
 
 // TestEventsAreSelectedInOrder selects each event from the newest one up to the first one, and down
 // again.
@@ -110,22 +111,22 @@ func TestAFilterWorksWhileItIsTyped(t *testing.T) {
 		t.Error("the filter shows an event that has only one of its two words")
 	}
 	s.Press("enter")
-	if s.M.overlay != nil || s.M.found == nil {
+	if s.M.overlay != nil || s.M.Viewer.Found() == nil {
 		t.Fatal("enter does not keep the filter")
 	}
 	s.Press("/", "backspace", "backspace", "backspace", "backspace", "backspace", "backspace", "esc")
-	if got := s.M.found.Filter.Text; got != "became cand" {
+	if got := s.M.Viewer.Found().Filter.Text; got != "became cand" {
 		t.Errorf("after esc the filter is %q, want the one before the change", got)
 	}
 	s.Press("esc")
-	if s.M.found != nil {
+	if s.M.Viewer.Found() != nil {
 		t.Error("esc on the main screen does not clear the filter")
 	}
 	s.Press("/", "node:0", "enter")
 	s.Status("", "nodes are 1 to 9")
 	s.Press("/", "kind:el", "tab", "enter")
-	if s.M.found == nil || s.M.found.Filter.Text != "kind:election" {
-		t.Errorf("after tab the filter is %+v, want kind:election", s.M.found)
+	if s.M.Viewer.Found() == nil || s.M.Viewer.Found().Filter.Text != "kind:election" {
+		t.Errorf("after tab the filter is %+v, want kind:election", s.M.Viewer.Found())
 	}
 	s.Press("n")
 	s.Status("", "no later event matches kind:election")
@@ -142,8 +143,8 @@ func TestACancelledFilterForgetsDroppedSteps(t *testing.T) {
 	s.M.Run("run 200")
 	s.Send(nil) // lets the command end
 	s.Press("esc")
-	if got := s.M.found.Events[0].Step; s.M.found.Filter.Text != "ticked" || got < s.M.trace.oldest {
-		t.Errorf("the filter %q has an event of step %d; the oldest step is %d", s.M.found.Filter.Text, got, s.M.trace.oldest)
+	if got := s.M.Viewer.Found().Events[0].Step; s.M.Viewer.Found().Filter.Text != "ticked" || got < s.M.Viewer.Oldest() {
+		t.Errorf("the filter %q has an event of step %d; the oldest step is %d", s.M.Viewer.Found().Filter.Text, got, s.M.Viewer.Oldest())
 	}
 }
 
@@ -151,22 +152,22 @@ func TestACancelledFilterForgetsDroppedSteps(t *testing.T) {
 func TestNextMatchIsShown(t *testing.T) {
 	s := busyEvents(t, 120, 50)
 	s.Press("1", "/", "kind:election", "enter")
-	if s.M.page != frame.ClusterPage {
-		t.Fatalf("the filter has opened the view %v, but the cluster view has the table of Readies", s.M.page)
+	if s.M.Viewer.Page() != frame.ClusterPage {
+		t.Fatalf("the filter has opened the view %v, but the cluster view has the table of Readies", s.M.Viewer.Page())
 	}
 	var steps []int
-	for s.M.at > 1 { // the first Ready has a new term
-		before := s.M.at
-		if s.Press("N"); s.M.at >= before {
-			t.Fatalf("N goes from step %d to %d", before, s.M.at)
+	for s.M.Viewer.At() > 1 { // the first Ready has a new term
+		before := s.M.Viewer.At()
+		if s.Press("N"); s.M.Viewer.At() >= before {
+			t.Fatalf("N goes from step %d to %d", before, s.M.Viewer.At())
 		}
-		steps = append(steps, s.M.at)
+		steps = append(steps, s.M.Viewer.At())
 	}
 	s.Press("N")
 	s.Status("", "no earlier event matches")
 	for i := len(steps) - 2; i >= 0; i-- {
-		if s.Press("n"); s.M.at != steps[i] {
-			t.Fatalf("n goes to step %d, want %d", s.M.at, steps[i])
+		if s.Press("n"); s.M.Viewer.At() != steps[i] {
+			t.Fatalf("n goes to step %d, want %d", s.M.Viewer.At(), steps[i])
 		}
 	}
 }
@@ -190,19 +191,19 @@ func TestFollowSetsAFilterForTheSelectedItem(t *testing.T) {
 	s := busyEvents(t, 80, 24)
 	s.Press("/", "kind:applied", "enter", "k")
 	s.Press("F")
-	if s.M.found != nil {
+	if s.M.Viewer.Found() != nil {
 		t.Fatal("F does not clear the filter")
 	}
 	s.Shows("applied 2/") // the event is still selected
 	s.Press("F")
 	s.Shows("follow", "the node n", "events of this kind: applied", "the key ")
 	s.Press("1")
-	if got := s.M.found.Filter.Text; !strings.HasPrefix(got, "key:") {
+	if got := s.M.Viewer.Found().Filter.Text; !strings.HasPrefix(got, "key:") {
 		t.Errorf("the filter is %q, want one for a key", got)
 	}
 	s.Press("F", "3", "alt+2", "1", "w", "W", "F", "n")
-	if s.M.found == nil || s.M.found.Filter.Text != "node:2" {
-		t.Errorf("following n2 sets the filter %+v, want node:2", s.M.found)
+	if s.M.Viewer.Found() == nil || s.M.Viewer.Found().Filter.Text != "node:2" {
+		t.Errorf("following n2 sets the filter %+v, want node:2", s.M.Viewer.Found())
 	}
 }
 
@@ -220,7 +221,7 @@ func TestEventIsInspectedAndCopied(t *testing.T) {
 	s.Shows("y asked the terminal; or shift-drag")
 	s.Press("esc")
 	s.Press("y")
-	s.Status("", fmt.Sprintf("asked the terminal to copy %s bytes; if that fails, drag with shift", thousands(len(text))))
+	s.Status("", fmt.Sprintf("asked the terminal to copy %s bytes; if that fails, drag with shift", status.Thousands(len(text))))
 	if strings.Count(out.String(), "\x1b]52;c;") < 2 {
 		t.Error("y on the main screen copies nothing")
 	}
@@ -236,23 +237,23 @@ func TestKeysGoBackOverAKindOfStep(t *testing.T) {
 	} {
 		t.Run(key, func(t *testing.T) {
 			s := busyEvents(t, 80, 24)
-			newest := s.M.trace.newest()
+			newest := s.M.Viewer.Newest()
 			for range 3 {
-				before := s.M.at
+				before := s.M.Viewer.At()
 				s.Press(key)
-				if s.M.at >= before || !isOfKind(s.M.trace.step(s.M.at+1)) {
-					t.Fatalf("the key goes from step %d to %d; the step after that is %+v", before, s.M.at, s.M.trace.step(s.M.at+1))
+				if s.M.Viewer.At() >= before || !isOfKind(s.M.Viewer.Step(s.M.Viewer.At()+1)) {
+					t.Fatalf("the key goes from step %d to %d; the step after that is %+v", before, s.M.Viewer.At(), s.M.Viewer.Step(s.M.Viewer.At()+1))
 				}
-				for i := s.M.at + 2; i <= before; i++ {
-					if isOfKind(s.M.trace.step(i)) {
-						t.Fatalf("the key goes from step %d to %d, and skips step %d of the same kind", before, s.M.at, i)
+				for i := s.M.Viewer.At() + 2; i <= before; i++ {
+					if isOfKind(s.M.Viewer.Step(i)) {
+						t.Fatalf("the key goes from step %d to %d, and skips step %d of the same kind", before, s.M.Viewer.At(), i)
 					}
 				}
 			}
 			s.Press("{", key)
-			if st := s.M.status; !st.Error || !strings.Contains(st.Note, "before this step") || s.M.trace.newest() != newest {
+			if st := s.M.Status.Current(); !st.Error || !strings.Contains(st.Note, "before this step") || s.M.Viewer.Newest() != newest {
 				t.Errorf("at the first step the status is %+v, want an error; the newest step is %d, want %d",
-					st, s.M.trace.newest(), newest)
+					st, s.M.Viewer.Newest(), newest)
 			}
 		})
 	}
@@ -362,7 +363,7 @@ func TestAHistoryThatCannotBeSavedIsReportedOnce(t *testing.T) {
 	s.Do("tick 1")
 	s.Status("tick 1", "the command history is not saved")
 	s.Do("tick 2")
-	if strings.Contains(s.M.status.Note, "history") {
+	if strings.Contains(s.M.Status.Current().Note, "history") {
 		t.Error("the next command reports it again")
 	}
 }
@@ -373,7 +374,7 @@ func TestKeysWaitForTheFirstMatch(t *testing.T) {
 		line, key string
 		step      func(s *screen) int
 	}{
-		{"goto 0", "n", func(s *screen) int { return s.M.at }},
+		{"goto 0", "n", func(s *screen) int { return s.M.Viewer.At() }},
 		{"settle", "home", func(s *screen) int { return s.selectedEvent().Step }},
 	}, 2) {
 		t.Run(tt.key, func(t *testing.T) {
@@ -387,7 +388,7 @@ func TestKeysWaitForTheFirstMatch(t *testing.T) {
 			}
 			s.Shows("searching…")
 			s.WaitUntilIdle(msgs)
-			if first := s.M.found.Events[0].Step; tt.step(s) != first {
+			if first := s.M.Viewer.Found().Events[0].Step; tt.step(s) != first {
 				t.Errorf("the key leads to step %d, want %d, the first match", tt.step(s), first)
 			}
 		})

@@ -138,16 +138,16 @@ func TestEveryKindOfEventIsShownEverywhere(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				m.setFilter(f)
-				for m.found.Done(m.trace.len) < 100 {
+				m.Viewer.SetFilter(f)
+				for m.Viewer.Found().Done(m.Viewer.Len()) < 100 {
 					m.searchMore()
 				}
 				m.View()
 			}
-			m.setFilter(filter.Filter{})
+			m.Viewer.SetFilter(filter.Filter{})
 			f := m.Frame()
-			for at := range m.trace.len {
-				m.at = at
+			for at := range m.Viewer.Len() {
+				m.Viewer.GoTo(at)
 				s := lab.Step(at)
 				record.StepOf(nil, s, "")
 				for i := range s.Events {

@@ -29,12 +29,12 @@ func (m *Model) offerWay(out Outcome) {
 }
 
 func (p *wayPager) key(m *Model, k tea.KeyMsg) {
-	if p.Searching() || m.actionIn(onMain, k) != keyaction.Play {
+	if p.Searching() || m.Keys.actionIn(onMain, k) != keyaction.Play {
 		p.pager.key(m, k)
 		return
 	}
 	m.overlay = nil
-	if !m.Refuse(WhyBusy(m)) {
+	if !m.Status.Refuse(WhyBusy(m)) {
 		p.play(m, slices.Concat([]string{fmt.Sprintf("goto %d", p.way.From), "fork"}, p.way.Script))
 	}
 }
@@ -51,7 +51,7 @@ func (p *wayPager) show(m *Model, f *frame.Frame) {
 func (p *wayPager) play(m *Model, lines []string) {
 	m.RunThrough(lines, func() {
 		m.playRun(&exploredRun{
-			lab: m.trace.lab, begin: p.way.From, end: m.at,
+			lab: m.Viewer.Lab(), begin: p.way.From, end: m.Viewer.At(),
 			opening: m.T("The script plays on a new branch."), result: m.F("Now %s holds", p.way.Condition),
 		})
 	})

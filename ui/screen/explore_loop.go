@@ -9,6 +9,8 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/code/nodecode"
 	"raftviz/ui/screen/keyaction"
+	"raftviz/ui/screen/status"
+	"raftviz/ui/screen/viewer"
 )
 
 // This file answers the question "what breaks?" about a Ready loop: with a harm, with a breach, or with nothing found.
@@ -20,7 +22,7 @@ const whatBreaksLine = "explore runs=100"
 // loopPlace is where the user has asked the question.
 type loopPlace struct {
 	branch    string
-	selection selection
+	selection viewer.Selection
 	nodes     int
 	// found is the branch of the answer.
 	found string
@@ -28,17 +30,17 @@ type loopPlace struct {
 
 // searchesProgram reports whether a key asks the question about the user's program. It then works in each view.
 func (m *Model) searchesProgram(b *binding) bool {
-	return b.id == keyaction.WhatBreaks && m.runsProgram()
+	return b.id == keyaction.WhatBreaks && m.Viewer.RunsProgram()
 }
 
-func whyNothingToSearch(m *Model) string { return Unless(m.runsProgram(), whyNoOwnLoop(m)) }
+func whyNothingToSearch(m *Model) string { return Unless(m.Viewer.RunsProgram(), whyNoOwnLoop(m)) }
 
 func askWhatBreaks(m *Model) {
-	if m.runsProgram() {
+	if m.Viewer.RunsProgram() {
 		m.Run(whatBreaksLine)
 		return
 	}
-	from := &loopPlace{branch: m.state.Branch.Name, selection: m.selection, nodes: m.trace.lab.Settings().Nodes}
+	from := &loopPlace{branch: m.Viewer.State().Branch.Name, selection: m.Viewer.Selection(), nodes: m.Viewer.Lab().Settings().Nodes}
 	m.Begin(whatBreaksLine, func(out Outcome) {
 		answer, _ := out.Output.(session.Explored)
 		switch {
@@ -67,7 +69,7 @@ func (m *Model) breachText(answer session.Explored) string {
 
 // showAnswer shows a text as the result of the search.
 func (m *Model) showAnswer(text string) {
-	m.ShowNote(text)
+	m.Status.ShowNote(text)
 	if m.cutsStatus() {
 		m.OpenText(m.Within("key", "what breaks?"), text)
 	}
@@ -87,30 +89,32 @@ func (m *Model) afterMistake(answer session.Explored, text string) string {
 
 // playStory plays the run that the search has found, and tells its story. from is nil unless the key has asked about a loop.
 func (m *Model) playStory(answer session.Explored, from *loopPlace) {
-	run := &exploredRun{lab: m.trace.lab, end: m.at, skipsWait: true, askedAt: from, ofProgram: answer.Title != ""}
+	run := &exploredRun{lab: m.Viewer.Lab(), end: m.Viewer.At(), skipsWait: true, askedAt: from, ofProgram: answer.Title != ""}
 	all := say.Sayer(answer.Harm)
 	if answer.Story != nil { // a broken rule has none, so the narrator tells its steps
 		sentences := answer.Story.Sentences
 		all, run.begin = sentences[0], m.beforeCommandOf(sentences[0].From)
 		for i, sentence := range sentences {
-			run.story = append(run.story, toldAt{sentence.Step, oneLine(m.Say(sentence))})
+			run.story = append(run.story, toldAt{sentence.Step, status.OneLine(m.Say(sentence))})
 			if i > 0 {
 				all = say.New("%s %s", all, sentence)
 			}
 		}
 	}
-	run.opening, run.result = m.opening(answer, from), m.afterMistake(answer, oneLine(m.Say(all)))
+	run.opening, run.result = m.opening(answer, from), m.afterMistake(answer, status.OneLine(m.Say(all)))
 	if from != nil {
-		from.found = m.state.Branch.Name
-		m.cursors = [frame.Panes]frame.Item{}
-		m.ShowPage(frame.ClusterPage, false)
+		from.found = m.Viewer.State().Branch.Name
+		for p := range frame.Panes {
+			m.Viewer.Deselect(p)
+		}
+		m.Viewer.ShowPage(frame.ClusterPage, false)
 	}
 	m.playRun(run)
 }
 
 // opening returns the sentences before a story. They say if the run has another cluster than the user.
 func (m *Model) opening(answer session.Explored, from *loopPlace) string {
-	switch nodes := m.trace.lab.Settings().Nodes; {
+	switch nodes := m.Viewer.Lab().Settings().Nodes; {
 	case answer.Title != "":
 		return m.F("Found: %s. raftviz plays the run.", answer.Title)
 	case from != nil && from.nodes != nodes:
@@ -121,8 +125,8 @@ func (m *Model) opening(answer session.Explored, from *loopPlace) string {
 
 // beforeCommandOf returns the step before the command that has made a step.
 func (m *Model) beforeCommandOf(step int) int {
-	step = min(step, m.at) // the replay of a program can be shorter than its run
-	for command := m.trace.step(step).Command; step > m.trace.oldest && m.trace.step(step).Command == command; {
+	step = min(step, m.Viewer.At()) // the replay of a program can be shorter than its run
+	for command := m.Viewer.Step(step).Command; step > m.Viewer.Oldest() && m.Viewer.Step(step).Command == command; {
 		step--
 	}
 	return step
@@ -130,19 +134,19 @@ func (m *Model) beforeCommandOf(step int) int {
 
 // ShowsHarm reports whether the screen shows the branch with which the question was answered.
 func (m *Model) ShowsHarm() bool {
-	return m.explored != nil && m.explored.askedAt != nil && m.state.Branch.Name == m.explored.askedAt.found
+	return m.explored != nil && m.explored.askedAt != nil && m.Viewer.State().Branch.Name == m.explored.askedAt.found
 }
 
 // returnToLoop goes back to where the user has asked. It deletes the branch of the answer, unless they have worked on it.
 // Otherwise a few questions would use up the branches of a guest.
 func returnToLoop(m *Model) {
-	if m.Refuse(WhyBusy(m)) {
+	if m.Status.Refuse(WhyBusy(m)) {
 		return
 	}
-	run, found := m.explored, m.state.Branch.Name
+	run, found := m.explored, m.Viewer.State().Branch.Name
 	lines := []string{"branch " + run.askedAt.branch}
-	hasChild := slices.ContainsFunc(m.state.Branches, func(b session.Branch) bool { return b.Parent == found })
-	isUnchanged := m.trace.lab == run.lab && m.trace.newest() == run.end
+	hasChild := slices.ContainsFunc(m.Viewer.State().Branches, func(b session.Branch) bool { return b.Parent == found })
+	isUnchanged := m.Viewer.Lab() == run.lab && m.Viewer.Newest() == run.end
 	if isUnchanged && !hasChild {
 		lines = append(lines, "delete-branch "+found)
 	}
@@ -150,8 +154,8 @@ func returnToLoop(m *Model) {
 	m.explored = nil
 	m.WaitLonger()
 	m.RunThrough(lines, func() {
-		m.selection = run.askedAt.selection
-		m.ShowNote(run.result)
+		m.Viewer.Restore(run.askedAt.selection)
+		m.Status.ShowNote(run.result)
 		m.makeRoomForLoop() // the screen can have become smaller
 	})
 }
@@ -161,5 +165,5 @@ func (m *Model) afterRun() string {
 	if m.ShowsHarm() {
 		return "" // the bottom line has the key, and the harm needs the rows
 	}
-	return " " + m.F("This is the end: %s and then %s play it from the start.", m.KeyOf(keyaction.FirstStep), m.KeyOf(keyaction.Play))
+	return " " + m.F("This is the end: %s and then %s play it from the start.", m.Keys.Of(keyaction.FirstStep), m.Keys.Of(keyaction.Play))
 }

@@ -78,7 +78,7 @@ func TestEachOrderOfTheCallsGetsATrueAnswer(t *testing.T) {
 			breaches := sentencesFor(order, [2]string{"advance", "save-wal"}, [2]string{"advance", "publish"})
 			s := open(t, 160, 40, "cluster", "settle", loopLine(order))
 			s.Press("M", "!")
-			answer := s.M.status.Note
+			answer := s.M.Status.Current().Note
 			says := func(mistakes []string, rest string) bool {
 				return slices.ContainsFunc(mistakes, func(m string) bool { return strings.HasPrefix(answer, m+rest) })
 			}
@@ -110,16 +110,16 @@ func TestTheCallsThatAnAnswerNamesAreWrongInTheLoop(t *testing.T) {
 		stages = slices.DeleteFunc(stages, func(s view.Stage) bool { return s == view.Stages()[seed%6] || s == view.Stage(seed%9) })
 		s := open(t, 160, 40, "cluster", "settle", "loop all "+view.LoopOf(stages).String())
 		s.Press("M", "!")
-		match := named.FindStringSubmatch(s.M.status.Note)
+		match := named.FindStringSubmatch(s.M.Status.Current().Note)
 		if match == nil {
-			t.Errorf("%v lacks a call, and has the answer %q", stages, s.M.status.Note)
+			t.Errorf("%v lacks a call, and has the answer %q", stages, s.M.Status.Current().Note)
 			continue
 		}
 		early, needed := position(stages, match[1]), position(stages, match[2])
 		isMissing := match[1] == "" && needed < 0
 		isInverted := 0 <= early && early < needed && position(view.Stages(), match[1]) > position(view.Stages(), match[2])
 		if !isMissing && !isInverted {
-			t.Errorf("%v has the answer %q", stages, s.M.status.Note)
+			t.Errorf("%v has the answer %q", stages, s.M.Status.Current().Note)
 		}
 	}
 }
@@ -135,7 +135,7 @@ func TestAnAnswerNamesTheMistakeOfAnUnfinishedLoop(t *testing.T) {
 	} {
 		s := open(t, 160, 40, "cluster", "settle", "loop all "+loop)
 		s.Press("M", "!")
-		if got := s.M.status.Note; !strings.HasPrefix(got, want) {
+		if got := s.M.Status.Current().Note; !strings.HasPrefix(got, want) {
 			t.Errorf("%s has the answer %q, want %q", loop, got, want)
 		}
 	}
@@ -145,9 +145,9 @@ func TestEachSentenceAppearsWhenThePictureShowsIt(t *testing.T) {
 	s := open(t, 80, 24, "cluster", "settle", "loop all "+sendsBeforeSave)
 	s.Press("M", "!")
 	var told []string
-	for s.M.play.On() {
+	for s.M.Player.On() {
 		s.M.playSteps()
-		note, v := s.M.status.Note, s.M.view()
+		note, v := s.M.Status.Current().Note, s.M.Viewer.View()
 		if len(told) > 0 && note == told[len(told)-1] {
 			continue
 		}
@@ -178,10 +178,10 @@ func TestNoKeyChangesALoopThatIsNotShown(t *testing.T) {
 	s = open(t, 80, 24, "cluster", "settle")
 	s.Press("2", "M")
 	s.Resize(80, 16)
-	s.M.zoom = false
+	s.M.Viewer.Zoom(false)
 	s.Lacks(call)
-	before := s.M.at
-	if s.Press("x"); s.M.at != before {
+	before := s.M.Viewer.At()
+	if s.Press("x"); s.M.Viewer.At() != before {
 		t.Error("the key has changed the loop")
 	}
 	s.Shows(call)

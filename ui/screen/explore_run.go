@@ -47,8 +47,8 @@ func (m *Model) playFinding(out Outcome) {
 		return
 	}
 	m.playRun(&exploredRun{
-		lab: out.Lab, end: m.at, skipsWait: true, result: strings.TrimSpace(m.Say(out.Output)),
-		opening: m.F("raftviz has found a problem, and plays its %s from the beginning.", m.steps(m.at)),
+		lab: out.Lab, end: m.Viewer.At(), skipsWait: true, result: strings.TrimSpace(m.Say(out.Output)),
+		opening: m.F("raftviz has found a problem, and plays its %s from the beginning.", m.Status.Steps(m.Viewer.At())),
 	})
 }
 
@@ -61,52 +61,52 @@ func (m *Model) playRun(found *exploredRun) {
 		}
 		m.explored = found
 		m.startPlaying()
-		m.tell(m.at)
+		m.tell(m.Viewer.At())
 		m.scheduleSteps()
 	})
 }
 
 // showsFinding reports whether the shown step belongs to the last run that "explore" has found.
 func (m *Model) showsFinding() bool {
-	return m.explored != nil && m.trace.lab == m.explored.lab && m.at <= m.explored.end
+	return m.explored != nil && m.Viewer.Lab() == m.explored.lab && m.Viewer.At() <= m.explored.end
 }
 
 // tell shows the sentence for the shown step in the status row.
 func (f *exploredRun) tell(m *Model) {
-	if m.play.On() && f.skipsWait && f.waitsInVain(m) {
+	if m.Player.On() && f.skipsWait && f.waitsInVain(m) {
 		m.Pause()
 		m.Begin(fmt.Sprintf("goto %d", f.end), func(Outcome) { f.tell(m) })
 		return
 	}
 	text := f.sentence(m)
 	if text != f.said {
-		f.said, f.saidAt = text, m.at
+		f.said, f.saidAt = text, m.Viewer.At()
 	}
-	if m.at == f.end {
+	if m.Viewer.At() == f.end {
 		text += m.afterRun()
 	}
-	m.explain(text)
+	m.Status.Explain(text)
 }
 
 // sentence returns what the narrator says at the shown step. A mistake of a node comes before the usual story.
 func (f *exploredRun) sentence(m *Model) string {
-	events := m.trace.step(m.at).Events
+	events := m.Viewer.Step(m.Viewer.At()).Events
 	isMistake := func(e view.Event) bool {
 		return slices.Contains([]view.EventKind{view.RuleBroken, view.LoopChanged, view.Breached, view.Omitted, view.Deviated, view.Violated}, e.Kind)
 	}
 	switch i := slices.IndexFunc(events, isMistake); {
-	case m.at == f.end && f.story != nil:
+	case m.Viewer.At() == f.end && f.story != nil:
 		return f.result
-	case m.at == f.end:
+	case m.Viewer.At() == f.end:
 		return m.asSentence(f.result)
-	case m.at == f.begin:
+	case m.Viewer.At() == f.begin:
 		return f.opening
-	case f.story != nil && m.play.On():
-		return f.toldSoFar(m.at)
+	case f.story != nil && m.Player.On():
+		return f.toldSoFar(m.Viewer.At())
 	case i >= 0:
 		return m.F("%s.", m.Say(events[i]))
 	}
-	return cmp.Or(m.Say(m.storyAt(m.at).Text), m.F("%s.", m.Say(events[0])))
+	return cmp.Or(m.Say(storyAt(&m.Viewer, m.Viewer.At()).Text), m.F("%s.", m.Say(events[0])))
 }
 
 // toldSoFar returns the newest sentence of the story at a step, or the opening.
@@ -133,25 +133,25 @@ const waitTicks = 2
 
 // waitsInVain reports whether the rest of the run only waits for a recovery that does not come.
 func (f *exploredRun) waitsInVain(m *Model) bool {
-	now, end := m.trace.step(m.at), m.trace.step(f.end)
-	running := command.SpecOf(m.state.Command(int(now.Command)))
+	now, end := m.Viewer.Step(m.Viewer.At()), m.Viewer.Step(f.end)
+	running := command.SpecOf(m.Viewer.State().Command(int(now.Command)))
 	waits := running.Does(command.RunsTicks) || f.ofProgram && end.Tick-now.Tick > waitTicks
-	if now.Command != end.Command || m.at == f.end || !waits {
+	if now.Command != end.Command || m.Viewer.At() == f.end || !waits {
 		return false
 	}
-	begin := m.at
-	for begin > m.trace.oldest && m.trace.step(begin).Command == now.Command {
+	begin := m.Viewer.At()
+	for begin > m.Viewer.Oldest() && m.Viewer.Step(begin).Command == now.Command {
 		begin--
 	}
-	return now.Tick-m.trace.step(begin).Tick > waitTicks
+	return now.Tick-m.Viewer.Step(begin).Tick > waitTicks
 }
 
 // stay returns how long the player shows a step, 0 for the usual time. It gives time to read each new sentence.
 func (f *exploredRun) stay(m *Model) time.Duration {
-	if m.at != f.saidAt && f.ofProgram {
+	if m.Viewer.At() != f.saidAt && f.ofProgram {
 		return player.Frame
 	}
-	if m.at != f.saidAt {
+	if m.Viewer.At() != f.saidAt {
 		return 0
 	}
 	columns := grid.Width(f.said)
@@ -161,7 +161,7 @@ func (f *exploredRun) stay(m *Model) time.Duration {
 	if f.ofProgram { // the end has the whole story again
 		columns = min(columns, int(programReading/columnTime)/f.pauses())
 	}
-	return max(columnTime*time.Duration(columns*int(player.Normal)/int(m.play.Speed)), m.play.Interval())
+	return max(columnTime*time.Duration(columns*int(player.Normal)/int(m.Player.Speed)), m.Player.Interval())
 }
 
 // At normal speed, the run of a program takes at most these times for its steps, and for its sentences before the harm.

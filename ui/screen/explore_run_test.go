@@ -10,9 +10,9 @@ import (
 
 // playToTheEnd lets the player show one step after the other, and returns what the status row has said.
 func playToTheEnd(m *Model) (notes string, frames int) {
-	for notes = m.status.Note; m.play.On(); frames++ {
+	for notes = m.Status.Current().Note; m.Player.On(); frames++ {
 		m.playSteps()
-		notes += "\n" + m.status.Note
+		notes += "\n" + m.Status.Current().Note
 	}
 	return notes, frames
 }
@@ -26,8 +26,8 @@ func TestExplorePlaysItsFindingFromTheBeginning(t *testing.T) {
 		t.Run(rule, func(t *testing.T) {
 			s := open(t, 120, 40, "cluster", "violate "+rule)
 			s.Do("explore")
-			if b := s.M.state.Branch; b.Name != "found-1" || b.At != 0 || !s.M.play.On() {
-				t.Fatalf("the screen shows %+v, and plays: %v", b, s.M.play.On())
+			if b := s.M.Viewer.State().Branch; b.Name != "found-1" || b.At != 0 || !s.M.Player.On() {
+				t.Fatalf("the screen shows %+v, and plays: %v", b, s.M.Player.On())
 			}
 			notes, frames := playToTheEnd(s.M)
 			rest := notes
@@ -37,8 +37,8 @@ func TestExplorePlaysItsFindingFromTheBeginning(t *testing.T) {
 					t.Fatalf("the narrator does not say %q at its place:\n%s", text, notes)
 				}
 			}
-			if s.M.Past() || frames > 200 {
-				t.Errorf("the player has ended at step %d after %d frames; it must skip a wait in vain", s.M.at, frames)
+			if s.M.Viewer.Past() || frames > 200 {
+				t.Errorf("the player has ended at step %d after %d frames; it must skip a wait in vain", s.M.Viewer.At(), frames)
 			}
 		})
 	}
@@ -46,24 +46,24 @@ func TestExplorePlaysItsFindingFromTheBeginning(t *testing.T) {
 
 func TestAScriptGoesOnAfterAViolationThatItsNextLineExpects(t *testing.T) {
 	s := open(t, 120, 40, "cluster", "violate reorder-apply on 1", "settle", "violated state-machine-safety", "crash 2")
-	if s.M.view().Node(2).Up {
-		t.Errorf("the last line has not run; the status is %q", s.M.status.Note)
+	if s.M.Viewer.View().Node(2).Up {
+		t.Errorf("the last line has not run; the status is %q", s.M.Status.Current().Note)
 	}
 }
 
 func TestTheRunOfAProgramReachesItsHarmWithinTwentySeconds(t *testing.T) {
 	m := open(t, 80, 24, "cluster", "run 60").M
 	long := strings.Repeat("word ", 60)
-	story := []toldAt{{101, "first " + long}, {102, "second " + long}, {m.at, "harm"}}
-	m.playRun(&exploredRun{lab: m.trace.lab, end: m.at, ofProgram: true, opening: long, story: story, result: "harm"})
+	story := []toldAt{{101, "first " + long}, {102, "second " + long}, {m.Viewer.At(), "harm"}}
+	m.playRun(&exploredRun{lab: m.Viewer.Lab(), end: m.Viewer.At(), ofProgram: true, opening: long, story: story, result: "harm"})
 	var took time.Duration
 	var notes string
-	for m.play.On() {
+	for m.Player.On() {
 		took += m.untilNextStep()
 		m.playSteps()
-		notes += m.status.Note
+		notes += m.Status.Current().Note
 	}
-	if took > 20*time.Second || m.Past() || !strings.Contains(notes, "first") || !strings.Contains(notes, "second") {
-		t.Errorf("it is at step %d after %v, and has said: %.200s", m.at, took, notes)
+	if took > 20*time.Second || m.Viewer.Past() || !strings.Contains(notes, "first") || !strings.Contains(notes, "second") {
+		t.Errorf("it is at step %d after %v, and has said: %.200s", m.Viewer.At(), took, notes)
 	}
 }

@@ -164,7 +164,7 @@ func TestWhatViewOneTells(t *testing.T) {
 				s.pressView(ringlayout.ViewName)
 				s.Do(labtest.Lines(commands)...)
 				for _, level := range both {
-					if s.M.level() != level {
+					if s.M.Viewer.Content().Level != level {
 						s.Press("#")
 					}
 					checkFacts(t, s, name, nodes)
@@ -183,7 +183,7 @@ func checkFacts(t *testing.T, s *screen, situation string, nodes int) {
 		r := readView(s)
 		for _, line := range factTable {
 			isAbout := (line.situation == situation || line.situation == each) && line.nodes == nodes
-			if !isAbout || !slices.Contains(line.levels, s.M.level()) || !slices.Contains(reached, line.from) {
+			if !isAbout || !slices.Contains(line.levels, s.M.Viewer.Content().Level) || !slices.Contains(reached, line.from) {
 				continue
 			}
 			if r.missing = nil; !r.tells(line.fact) {

@@ -59,7 +59,7 @@ func (fl *flow) quit(texts ...string) *Model {
 // checkValue fails unless exactly the given nodes have the value for the key.
 func (fl *flow) checkValue(m *Model, key, value string, nodes ...view.NodeID) {
 	fl.t.Helper()
-	for _, n := range m.view().Nodes {
+	for _, n := range m.Viewer.View().Nodes {
 		if got, _ := n.KV.Get(key); (got == value) != slices.Contains(nodes, n.ID) {
 			fl.t.Errorf("%v has %s=%q; want the value %q on the nodes %v only", n.ID, key, got, value, nodes)
 		}
@@ -77,7 +77,7 @@ func TestFlowPutReachesEveryNode(t *testing.T) {
 	fl.WaitFor("colour=blue")
 	m := fl.quit("colour=blue", "commit 5 ", "applied 5")
 	fl.checkValue(m, "colour", "blue", 1, 2, 3)
-	if ops := m.summary.Operations; len(ops) != 1 || ops[0].Fate != summary.Acknowledged {
+	if ops := m.Viewer.Summary().Operations; len(ops) != 1 || ops[0].Fate != summary.Acknowledged {
 		t.Errorf("the client's operations are %+v, want one that is acknowledged", ops)
 	}
 }
@@ -97,7 +97,7 @@ func TestFlowCrashedNodeCatchesUpAfterRestart(t *testing.T) {
 	fl.WaitFor("› until node(2).applied == 5")
 	m := fl.quit("n2")
 	fl.checkValue(m, "x", "1", 1, 2, 3)
-	if n := m.view().Node(2); !n.Up || n.Term < 2 {
+	if n := m.Viewer.View().Node(2); !n.Up || n.Term < 2 {
 		t.Errorf("n2 is up: %v, in term %d; want it up in term 2 or later", n.Up, n.Term)
 	}
 }
@@ -119,8 +119,8 @@ func TestFlowIsolatedNodeCatchesUpAfterHeal(t *testing.T) {
 	fl.WaitFor("› until node(1).applied == 5")
 	m := fl.quit("x=1")
 	fl.checkValue(m, "x", "1", 1, 2, 3)
-	faults := m.summary.Count(moment.Faulted, 0, m.trace.len)
-	if l := m.view().Links; faults < 1 || l != nil && len(l.Groups) > 0 {
+	faults := m.Viewer.Summary().Count(moment.Faulted, 0, m.Viewer.Len())
+	if l := m.Viewer.View().Links; faults < 1 || l != nil && len(l.Groups) > 0 {
 		t.Errorf("the summary has %d faults and the links are %+v; want a fault, and no partition any more", faults, l)
 	}
 }
@@ -138,13 +138,13 @@ func TestFlowMainStaysTheSameAfterAFork(t *testing.T) {
 	fl.WaitFor("P plays the recorded steps")
 	fl.Press("}")
 	m := fl.quit("main")
-	b := m.state.Branches
+	b := m.Viewer.State().Branches
 	newest := b[0].Newest
-	if len(b) != 2 || !b[0].Current || newest != m.trace.newest() || b[1].Fork != newest-20 || b[1].Newest != newest-17 {
+	if len(b) != 2 || !b[0].Current || newest != m.Viewer.Newest() || b[1].Fork != newest-20 || b[1].Newest != newest-17 {
 		t.Errorf("the branches are %+v; want main, and a branch with 3 steps that starts 20 steps before the end of main", b)
 	}
-	if m.Past() {
-		t.Errorf("step %d of %d is shown, want the newest", m.at, newest)
+	if m.Viewer.Past() {
+		t.Errorf("step %d of %d is shown, want the newest", m.Viewer.At(), newest)
 	}
 }
 
@@ -164,10 +164,10 @@ func TestFlowMemberIsAddedAndRemoved(t *testing.T) {
 	fl.Press(":until len(node(leader).voters) == 3 within 100", "enter")
 	fl.WaitFor("› until len(node(leader).voters)")
 	m := fl.quit("n4")
-	if c := m.view().Node(m.view().Leader()).Config; !slices.Equal(c.Voters, []view.NodeID{1, 2, 3}) {
+	if c := m.Viewer.View().Node(m.Viewer.View().Leader()).Config; !slices.Equal(c.Voters, []view.NodeID{1, 2, 3}) {
 		t.Errorf("the configuration is %+v, want the voters 1, 2 and 3", c)
 	}
-	if n := m.summary.Count(moment.Configured, 0, m.trace.len); n < 2 {
+	if n := m.Viewer.Summary().Count(moment.Configured, 0, m.Viewer.Len()); n < 2 {
 		t.Errorf("%d configuration changes were applied, want at least 2", n)
 	}
 }

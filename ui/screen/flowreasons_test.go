@@ -97,19 +97,19 @@ func TestTheCountBelongsToTheLastKeyAndIsNeverCut(t *testing.T) {
 
 	s = openCase(t, "cluster nodes=5 checkquorum=true"+led+"crash 2;crash 3;crash 4;crash 5")
 	s.Resize(80, 24)
-	s.M.ring = true
+	s.M.Viewer.SetRing(true)
 	s.Press(")")
 	s.Shows("On the way: 20 ticks and 19 Readies with heartbeats.")
 }
 
 func TestTheKeyForTheNextReadyStopsAtTheOneInTheBox(t *testing.T) {
 	s := openCase(t, "cluster;settle;campaign 1;settle;put x 1;ready 1;deliver all")
-	waits := s.M.at
+	waits := s.M.Viewer.At()
 	for _, back := range []string{"(", "u"} { // the second round has recorded steps, and one undo takes back the first key
 		s.Press(")")
 		s.Shows("Ready #5 of n3", "On the way: 1 Ready.")
-		if s.Press(back); s.M.at != waits {
-			t.Fatalf("%s has gone to step %d, want %d", back, s.M.at, waits)
+		if s.Press(back); s.M.Viewer.At() != waits {
+			t.Fatalf("%s has gone to step %d, want %d", back, s.M.Viewer.At(), waits)
 		}
 	}
 }
@@ -133,8 +133,8 @@ func TestAStopInAReadySaysWhyItHasItsMessages(t *testing.T) {
 	for stop, hasReason := range map[string]bool{"MsgSnap": true, "Snapshot": false} { // the second Ready is the follower's
 		s := openCase(t, "cluster seed=1 catchup=0;until leader != 0;settle;crash 1;put a 1;settle;snapshot 3;restart 1")
 		s.Press(":breakpoint "+stop, "enter", "b", "f")
-		if !s.M.status.Paused || strings.Contains(s.M.status.Note, reason) != hasReason {
-			t.Errorf("the stop at %s has the status %+v", stop, s.M.status)
+		if !s.M.Status.Current().Paused || strings.Contains(s.M.Status.Current().Note, reason) != hasReason {
+			t.Errorf("the stop at %s has the status %+v", stop, s.M.Status.Current())
 		}
 	}
 }
@@ -146,7 +146,7 @@ func TestAStopAtANewRoleSaysWhy(t *testing.T) {
 
 	s = openCase(t, "cluster seed=1;until leader != 0;settle;put x 1")
 	s.Press(":breakpoint Entries on 1", "enter", "b", "f")
-	if note := s.M.status.Note; !s.M.status.Paused || strings.Contains(note, "has received") {
+	if note := s.M.Status.Current().Note; !s.M.Status.Current().Paused || strings.Contains(note, "has received") {
 		t.Errorf("a stop without a new role says %q", note)
 	}
 }
@@ -184,8 +184,8 @@ func TestEnterExplainsATickAndARestartWithoutAReady(t *testing.T) {
 func TestARefusedPutNamesRaftsError(t *testing.T) {
 	s := openCase(t, "cluster;settle")
 	s.Press(":put x 1", "enter")
-	if !strings.Contains(s.M.status.Note, "knows no leader at term 1 (ErrProposalDropped)") {
-		t.Errorf("the status is %+v", s.M.status)
+	if !strings.Contains(s.M.Status.Current().Note, "knows no leader at term 1 (ErrProposalDropped)") {
+		t.Errorf("the status is %+v", s.M.Status.Current())
 	}
 }
 
@@ -199,10 +199,11 @@ func TestTheRingHasAValueWhileItDecidesTheNextReady(t *testing.T) {
 		for _, size := range [][2]int{{80, 24}, {120, 35}} {
 			s := openCase(t, "cluster seed=1 "+tt.commands)
 			s.Resize(size[0], size[1])
-			s.M.ring, s.M.hidesNumbers = true, false
+			s.M.Viewer.SetRing(true)
+			s.M.Viewer.BeginRing(true, false)
 			s.Press("alt+3") // of two leaders, the ring has the progress of the selected one
 			hasColumn := func() bool {
-				s.M.ClearStatus()
+				s.M.Status.Clear()
 				return strings.Contains(strings.ReplaceAll(s.M.View(), "inflight=", ""), tt.title)
 			}
 			had := hasColumn()

@@ -74,7 +74,7 @@ func (s *screen) passTime() {
 	if live, ok := s.M.mode.(*liveMode); ok {
 		s.Send(func() { live.polled(s.M, s.M.engine.Snapshot()) })
 	}
-	if s.M.Plays() {
+	if s.M.Player.On() {
 		s.PlayNext()
 	}
 }
@@ -128,7 +128,7 @@ func (u *keyUser) press(keys string) {
 
 func (u *keyUser) act() {
 	framed := u.framedNode()
-	if u.passTime(); u.M.playing() && u.M.selected != framed {
+	if u.passTime(); u.M.Viewer.Playing() && u.M.Viewer.Selected() != framed {
 		u.fail("the frame has left %v while the cluster plays", framed)
 	}
 	u.M.overlay = nil
@@ -158,7 +158,7 @@ func (u *keyUser) framedNode() view.NodeID {
 			u.seen.frames++
 		}
 	}
-	showsRequest := u.M.chosen && !f.Pinned && f.ReadyNode() == u.M.asked
+	showsRequest := u.M.Viewer.Choice().Chosen && !f.Pinned && f.ReadyNode() == u.M.Viewer.Choice().Asked
 	if !f.Playing && f.ReadyNode() != f.Selected && !showsRequest {
 		u.fail("%s is selected, but the Ready is that of %v", name, f.ReadyNode())
 	}
@@ -174,30 +174,30 @@ func (u *keyUser) framedNode() view.NodeID {
 // targetOf returns the node on which keys must act: the framed one, but for R the only node that is down, and for the
 // menu of members the node that its row names.
 func (u *keyUser) targetOf(keys string) view.NodeID {
-	down := slices.DeleteFunc(slices.Clone(u.M.view().Nodes), func(n *view.Node) bool { return n.Up || n.Starting() || n.Removed })
-	if n := u.M.node(); keys == "R" && len(down) == 1 && !(n.Removed && n.Down()) {
+	down := slices.DeleteFunc(slices.Clone(u.M.Viewer.View().Nodes), func(n *view.Node) bool { return n.Up || n.Starting() || n.Removed })
+	if n := u.M.Viewer.Node(); keys == "R" && len(down) == 1 && !(n.Removed && n.Down()) {
 		return down[0].ID
 	}
 	if key, isOfMembers := strings.CutPrefix(keys, "m "); isOfMembers {
 		return u.nodeOfRow(key)
 	}
-	return u.M.selected
+	return u.M.Viewer.Selected()
 }
 
 // nodeOfRow returns the node that a row of the menu of members names. That is the framed node if the row can act on it.
 func (u *keyUser) nodeOfRow(key string) view.NodeID {
 	hasKey := func(it Item) bool { return it.Key == key }
-	if own := changesOf(u.M, u.M.selected); own[slices.IndexFunc(own, hasKey)].disabled == "" {
-		return u.M.selected
+	if own := changesOf(u.M, u.M.Viewer.Selected()); own[slices.IndexFunc(own, hasKey)].disabled == "" {
+		return u.M.Viewer.Selected()
 	}
 	rows := memberItems(u.M)
 	words := strings.Fields(rows[slices.IndexFunc(rows, hasKey)].Does)
-	return u.M.view().Where(func(n *view.Node) bool { return slices.Contains(words, u.M.Frame().Node(n.ID)) })[0]
+	return u.M.Viewer.View().Where(func(n *view.Node) bool { return slices.Contains(words, u.M.Frame().Node(n.ID)) })[0]
 }
 
 // tapNode opens the menu of a node, and crashes or restarts the node.
 func (u *keyUser) tapNode() {
-	nodes := u.M.view().Nodes
+	nodes := u.M.Viewer.View().Nodes
 	id := nodes[u.IntN(len(nodes))].ID
 	u.pressed = append(u.pressed, "tap "+id.String())
 	u.Send(func() { nodeMenu(u.M, id).Act(u.M) })
@@ -214,8 +214,8 @@ func (u *keyUser) tapNode() {
 func (u *keyUser) check(keys, line string, do func()) {
 	u.framedNode()
 	framed, before := u.targetOf(keys), u.M.engine.Last()
-	want := fmt.Sprintf(line, u.M.view().Word(framed))
-	played := u.M.playing()
+	want := fmt.Sprintf(line, u.M.Viewer.View().Word(framed))
+	played := u.M.Viewer.Playing()
 	do()
 	out := u.M.engine.Last()
 	if out == before || out.Line == before.Line && out.Made() == 0 {
@@ -223,7 +223,7 @@ func (u *keyUser) check(keys, line string, do func()) {
 	}
 	u.seen.actions++
 	if strings.HasPrefix(out.Line, "goto ") {
-		if id := u.M.Step(u.M.at).Node; id != framed || u.M.selected != framed {
+		if id := u.M.Viewer.Step(u.M.Viewer.At()).Node; id != framed || u.M.Viewer.Selected() != framed {
 			u.fail("%v had the frame, but the key shows a step of %v", framed, id)
 		}
 		return
@@ -236,12 +236,12 @@ func (u *keyUser) check(keys, line string, do func()) {
 		return
 	}
 	for i := out.First; i < out.Steps; i++ {
-		if id := u.M.Step(i).Node; id != framed && id != 0 {
+		if id := u.M.Viewer.Step(i).Node; id != framed && id != 0 {
 			u.fail("%q has made a step of %v", want, id)
 		}
 	}
-	hasPaused := played && !u.M.playing() // a pause moves the frame to the node that has acted
-	if u.M.selected != framed && !hasPaused {
-		u.fail("%q has moved the frame to %v", want, u.M.selected)
+	hasPaused := played && !u.M.Viewer.Playing() // a pause moves the frame to the node that has acted
+	if u.M.Viewer.Selected() != framed && !hasPaused {
+		u.fail("%q has moved the frame to %v", want, u.M.Viewer.Selected())
 	}
 }

@@ -21,9 +21,9 @@ type Headless struct{ *Model }
 // NewHeadless returns a screen of width by height cells. It shows o.Recording, or runs o.Commands in o.Mode on o.Session, which
 // is a new session by default. It also uses o.Appearance, and ignores the other options. The caller must close the screen.
 func NewHeadless(o Options, width, height int) (Headless, error) {
-	if width < frame.MinWidth || height < frame.MinHeight || width > maxWidth || height > maxHeight {
+	if width < frame.MinWidth || height < frame.MinHeight || width > frame.MaxWidth || height > frame.MaxHeight {
 		return Headless{}, say.Errorf("a screen of %dx%d is out of range; allowed are %dx%d to %dx%d",
-			width, height, frame.MinWidth, frame.MinHeight, maxWidth, maxHeight)
+			width, height, frame.MinWidth, frame.MinHeight, frame.MaxWidth, frame.MaxHeight)
 	}
 	on := cmp.Or(o.Session, session.New(""))
 	on.Keep(session.ScriptSteps)
@@ -38,7 +38,7 @@ func NewHeadless(o Options, width, height int) (Headless, error) {
 	if err := m.applyAppearance(o.Appearance); err != nil {
 		return Headless{}, err
 	}
-	m.hidesNumbers, m.hasPlainLanes = !o.startsWithNumbers(), o.byTicks
+	m.Viewer.BeginRing(o.startsWithNumbers(), o.byTicks)
 	m.start()
 	return Headless{m}, nil
 }
@@ -95,7 +95,7 @@ func (h Headless) PlayScript(s *script.Script, from int, show func(ended bool)) 
 
 // PlayMotion calls show for each frame in which the shown step moves something, if the step stays for the given time.
 func (h Headless) PlayMotion(stays time.Duration, show func()) {
-	motion := &h.play.Motion
+	motion := &h.Player.Motion
 	if moves(h.Model) {
 		motion.Start(stays)
 	}
@@ -110,12 +110,12 @@ func (h Headless) SelectNode(node int) error {
 	if node == 0 {
 		return nil
 	}
-	id := h.view().Numbered(node)
+	id := h.Viewer.View().Numbered(node)
 	if id == 0 {
-		nodes := say.Each(h.view().Nodes, func(n *view.Node) view.NodeID { return n.ID })
-		return say.Errorf("there is no node %d at step %d; the nodes are %s", node, h.at, say.Join(nodes, ", "))
+		nodes := say.Each(h.Viewer.View().Nodes, func(n *view.Node) view.NodeID { return n.ID })
+		return say.Errorf("there is no node %d at step %d; the nodes are %s", node, h.Viewer.At(), say.Join(nodes, ", "))
 	}
-	h.PinNode(id)
+	h.Viewer.PinNode(id)
 	return nil
 }
 
@@ -163,7 +163,7 @@ func (h Headless) runLines(s *script.Script, options func(remaining []string) []
 func (h Headless) showOutcome(result cmdrunner.Outcome) Outcome {
 	out := h.applyOutcome(result)
 	h.follow(out)
-	h.echo = out.Line
+	h.Status.SetEcho(out.Line)
 	h.report(out, 0)
 	return out
 }
@@ -178,12 +178,16 @@ func (h Headless) drawSteps(out cmdrunner.Outcome, from int, show func()) {
 	if first >= last {
 		return
 	}
-	h.status, h.echo, h.state.Upcoming = frame.Status{Line: out.Line}, out.Line, nil
+	h.Status.Show(frame.Status{Line: out.Line})
+	h.Status.SetEcho(out.Line)
+	state := h.Viewer.State()
+	state.Upcoming = nil
+	h.Viewer.SetState(state)
 	for at := first; at < last; at += max((last-first+maxFrames-1)/maxFrames, 1) {
-		h.grow(out.Lab, at+1)
-		h.at = at
-		h.SelectActingNode()
-		h.adapt(h.view())
+		h.Viewer.Grow(out.Lab, at+1)
+		h.Viewer.GoTo(at)
+		h.Viewer.SelectActingNode()
+		h.Viewer.Adapt()
 		show()
 	}
 }

@@ -94,9 +94,9 @@ func (h *helpPage) row(parts frame.Line, column int, text string) {
 // key adds a row for a key. label is the key as the screen shows it, and line the command that it runs.
 func (h *helpPage) key(m *Model, b *binding, label, line string) {
 	text := b.texts(m)
-	h.words[len(h.lines)] = strings.Join([]string{text.does, m.keyText(text.does), string(b.synonyms), m.Say(b.synonyms)}, " ")
+	h.words[len(h.lines)] = strings.Join([]string{text.does, m.Keys.keyText(text.does), string(b.synonyms), m.Say(b.synonyms)}, " ")
 	h.row(frame.Line{{At: 0, Style: paint.Key, Text: label}, {At: helpCommand, Style: paint.Command, Text: line}},
-		helpText, m.keyText(cmp.Or(text.more, text.does)))
+		helpText, m.Keys.keyText(cmp.Or(text.more, text.does)))
 }
 
 // helpPage returns the whole text of the help: first the keys for what is selected now and the signs on the screen, then all
@@ -143,13 +143,13 @@ func (m *Model) helpPage(width int) *helpPage {
 func (h *helpPage) addNow(m *Model) {
 	f := m.drawn()
 	hints, _ := m.usefulKeys()
-	if d := inspect.Describe(f, m.cursor(f.Focus)); d != nil {
+	if d := inspect.Describe(f, m.Viewer.Cursor(f.Focus)); d != nil {
 		h.title(m.Say(d.Title))
 		h.listTopic(m.F("selected now: %s", m.Say(d.Title)))
 		h.text(d.About())
 		for _, id := range []keyaction.ID{keyaction.Copy, keyaction.Inspect} { // they work for all items, but often have no hint
 			if !slices.ContainsFunc(hints, func(h frame.Hint) bool { return h.Action == id.Name() }) {
-				hints = slices.Insert(hints, 0, frame.Hint{Key: m.KeyOf(id), Action: id.Name()})
+				hints = slices.Insert(hints, 0, frame.Hint{Key: m.Keys.Of(id), Action: id.Name()})
 			}
 		}
 	} else {
@@ -160,14 +160,14 @@ func (h *helpPage) addNow(m *Model) {
 	h.addWhatRuns(m)
 	h.lines = append(h.lines, nil)
 	for _, hint := range hints {
-		b := m.named(hint.Action)
+		b := m.Keys.named(hint.Action)
 		if b == nil { // one hint for several keys
 			h.row(frame.Line{{At: 0, Style: paint.Key, Text: hint.Key}}, helpText, hint.Does)
 			continue
 		}
 		line := b.texts(m).line
 		if hint.Target != "" {
-			line = m.lineFor(strings.Replace(line, nodeTarget, " "+m.view().Word(b.node(m)), 1))
+			line = lineFor(&m.Viewer, strings.Replace(line, nodeTarget, " "+m.Viewer.View().Word(b.node(m)), 1))
 		}
 		h.key(m, b, hint.Key, line)
 	}
@@ -175,7 +175,7 @@ func (h *helpPage) addNow(m *Model) {
 
 // addWhatRuns says for the visible code and goroutines that the nodes do not run them.
 func (h *helpPage) addWhatRuns(m *Model) {
-	if m.runsProgram() || m.recorded() {
+	if m.Viewer.RunsProgram() || m.Viewer.Recorded() {
 		return
 	}
 	switch panes := m.Layout().Panes; {
@@ -196,8 +196,8 @@ func (h *helpPage) addKeys(m *Model) {
 	h.text(m.T("You can also type a command after a colon; :help lists all commands."))
 	h.text(m.Say(m.mode.Traits().Past))
 	group := say.Word("")
-	for i, b := range m.keys {
-		if b.impossible(m) || b.group == group && b.label == m.keys[i-1].label && b.does == m.keys[i-1].does {
+	for i, b := range m.Keys.keys {
+		if b.impossible(m) || b.group == group && b.label == m.Keys.keys[i-1].label && b.does == m.Keys.keys[i-1].does {
 			continue // several keys with the same text, such as 1 … 9, have one row
 		}
 		if inPage && (b.id == keyaction.Suspend || b.id == keyaction.QuitAnywhere) {
@@ -210,7 +210,7 @@ func (h *helpPage) addKeys(m *Model) {
 				h.listTopic("  " + m.Say(group))
 			}
 		}
-		h.key(m, &b, m.charset.Keys(b.label), b.texts(m).line)
+		h.key(m, &b, m.Keys.charset.Keys(b.label), b.texts(m).line)
 	}
 }
 
@@ -221,8 +221,8 @@ func (h *helpPage) addCommands(m *Model) {
 		h.row(frame.Line{{At: 0, Style: paint.Command, Text: ":" + w.Name}}, helpName, m.Say(w.About))
 	}
 	for _, s := range command.Specs() {
-		hasKey := m.binding(func(b *binding) bool { return strings.HasPrefix(b.line+" ", s.Name+" ") }) != nil
-		if !hasKey && m.offers(s) && (!m.recorded() || s.InRecordings()) {
+		hasKey := m.Keys.binding(func(b *binding) bool { return strings.HasPrefix(b.line+" ", s.Name+" ") }) != nil
+		if !hasKey && m.offers(s) && (!m.Viewer.Recorded() || s.InRecordings()) {
 			h.row(frame.Line{{At: 0, Style: paint.Command, Text: ":" + s.Name}}, helpName, m.Say(s.Summary))
 		}
 	}

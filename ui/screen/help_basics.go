@@ -71,7 +71,7 @@ func (m *Model) basics(width, rows int, shown []signs.Sign) []frame.Line {
 	h.addBasicKeys(m)
 	h.title(m.T("how to read the picture"))
 	end := &helpPage{width: width, lines: []frame.Line{nil}}
-	end.text(m.F("%s lists the topics of the whole help, and %s searches them.", m.KeyOf(keyaction.DialogPageDown), m.KeyOf(keyaction.DialogSearch)))
+	end.text(m.F("%s lists the topics of the whole help, and %s searches them.", m.Keys.Of(keyaction.DialogPageDown), m.Keys.Of(keyaction.DialogSearch)))
 	if hint := themeHint(m); hint != "" {
 		end.text(hint)
 	}
@@ -89,8 +89,8 @@ func (m *Model) basics(width, rows int, shown []signs.Sign) []frame.Line {
 
 // addBasicKeys adds the basic keys, in two columns if there is room.
 func (h *helpPage) addBasicKeys(m *Model) {
-	keys := slices.DeleteFunc(slices.Clone(basicKeys), func(k basicKey) bool { return !m.isOffered(m.row(k.action)) })
-	if m.mode.AwaitsMove(m) && !m.state.Task.Reached && keys[0].action == keyaction.LessonNext {
+	keys := slices.DeleteFunc(slices.Clone(basicKeys), func(k basicKey) bool { return !m.isOffered(m.Keys.row(k.action)) })
+	if m.mode.AwaitsMove(m) && !m.Viewer.State().Task.Reached && keys[0].action == keyaction.LessonNext {
 		keys[0].does = "the next step"
 	}
 	if i := slices.IndexFunc(keys, func(k basicKey) bool { return k.action == keyaction.NextReady }); i >= 0 && m.hasLesson() {
@@ -103,9 +103,9 @@ func (h *helpPage) addBasicKeys(m *Model) {
 	}
 	lines := make([]frame.Line, rows)
 	for i, k := range keys {
-		x, label := i/rows*basicKeyWidth, m.KeyOf(k.action)
+		x, label := i/rows*basicKeyWidth, m.Keys.Of(k.action)
 		for _, other := range k.others {
-			label += k.between + m.KeyOf(other)
+			label += k.between + m.Keys.Of(other)
 		}
 		text := max(basicTextColumn, grid.Width(label)+1)
 		lines[i%rows] = append(lines[i%rows], frame.Part{At: x, Style: paint.Key, Text: label},
@@ -124,5 +124,5 @@ func (m *Model) reaches(b *binding) bool {
 	if !m.hasLesson() {
 		return b.place == onMain || b.place == inProgram
 	}
-	return b.place == onLesson || !slices.Contains(m.row(keyaction.LessonNext).keys, b.keys[0])
+	return b.place == onLesson || !slices.Contains(m.Keys.row(keyaction.LessonNext).keys, b.keys[0])
 }

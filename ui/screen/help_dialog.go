@@ -62,7 +62,7 @@ type basicsPager struct {
 }
 
 func (p *basicsPager) key(m *Model, k tea.KeyMsg) {
-	action := m.actionIn(inPager, k)
+	action := m.Keys.actionIn(inPager, k)
 	movesDown := action == keyaction.DialogDown || action == keyaction.DialogPageDown
 	switch {
 	case movesDown && p.ShowsEnd(p.size(m)):
@@ -90,11 +90,11 @@ type topicsMenu struct {
 }
 
 func (me *topicsMenu) key(m *Model, k tea.KeyMsg) {
-	if m.actionIn(inMenu, k) != nil {
+	if m.Keys.actionIn(inMenu, k) != nil {
 		me.Menu.key(m, k)
 		return
 	}
-	switch m.actionIn(inPager, k) {
+	switch m.Keys.actionIn(inPager, k) {
 	case keyaction.DialogPageDown:
 		me.help.openTopic(m, me.At)
 	case keyaction.DialogPageUp:
@@ -112,7 +112,7 @@ func (me *topicsMenu) key(m *Model, k tea.KeyMsg) {
 func (me *topicsMenu) show(m *Model, f *frame.Frame) {
 	me.Menu.show(m, f)
 	for _, id := range []keyaction.ID{keyaction.DialogSearch, keyaction.DialogPageUp} {
-		f.Dialog.Keys = append(f.Dialog.Keys, m.hintFor(id, m.keyText(m.row(id).does)))
+		f.Dialog.Keys = append(f.Dialog.Keys, m.hintFor(id, m.Keys.keyText(m.Keys.row(id).does)))
 	}
 }
 
@@ -124,7 +124,7 @@ type topicPager struct {
 }
 
 func (p *topicPager) key(m *Model, k tea.KeyMsg) {
-	if !p.Searching() && slices.Contains(m.row(keyaction.DialogClose).firstKey(), k.String()) {
+	if !p.Searching() && slices.Contains(m.Keys.row(keyaction.DialogClose).firstKey(), k.String()) {
 		p.help.openTopics(m, p.topic)
 		return
 	}

@@ -94,13 +94,13 @@ func (s shell) explainTerm(line string) bool {
 		return true
 	}
 	if w := s.wordOf(name); w != nil && w.Name == name {
-		s.m.ShowNote(s.m.F("%s: %s", strings.TrimSpace(w.Name+" "+w.Usage), s.m.Say(w.About)))
+		s.m.Status.ShowNote(s.m.F("%s: %s", strings.TrimSpace(w.Name+" "+w.Usage), s.m.Say(w.About)))
 		return true
 	}
 	if raftexample.Find(name) == nil {
 		return s.refuseUnknownTerm(line, name)
 	}
-	s.m.showDescription(inspect.Describe(s.m.Frame(), frame.Item{Kind: frame.Identifier, Node: s.m.situation().Node(), Name: name}))
+	s.m.showDescription(inspect.Describe(s.m.Frame(), frame.Item{Kind: frame.Identifier, Node: s.m.Viewer.Situation().Node(), Name: name}))
 	return true
 }
 
@@ -112,12 +112,12 @@ func (s shell) refuseUnknownTerm(line, name string) bool {
 	m := s.m
 	hint := m.guessHint(append(s.meantWords(name), command.Meant(name)...), m.meantKey(name))
 	if hint == "" {
-		hint = m.F("the help (%s) ends with all terms", m.KeyOf(keyaction.Help))
+		hint = m.F("the help (%s) ends with all terms", m.Keys.Of(keyaction.Help))
 		if topic := intendedTopic(name); topic != "" {
 			hint = m.F("did you mean %s?", topic)
 		}
 	}
-	m.ShowError(m.F("help: there is no term or command %q; %s", say.Shorten(name, maxTermBytes), hint))
+	m.Status.ShowError(m.F("help: there is no term or command %q; %s", say.Shorten(name, maxTermBytes), hint))
 	return true
 }
 

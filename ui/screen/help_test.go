@@ -69,8 +69,8 @@ func TestASearchInTheHelpFindsTheFirstStep(t *testing.T) {
 		t.Errorf("the search finds %q, want the key {", line)
 	}
 	s.Press("enter", "esc", "home", "?", "esc")
-	if s.M.at != 0 {
-		t.Errorf("home goes to step %d, want 0", s.M.at)
+	if s.M.Viewer.At() != 0 {
+		t.Errorf("home goes to step %d, want 0", s.M.Viewer.At())
 	}
 	s.Press("right")
 	s.Shows("{ first", "} newest")
@@ -103,7 +103,7 @@ func TestTheFirstPageOfTheHelpFitsASmallScreen(t *testing.T) {
 		for _, code := range []string{"en", "zh"} {
 			s.M.Language = lang.Of(code)
 			for p := range frame.Pages - 1 {
-				s.M.page = p
+				s.M.Viewer.SetPage(p)
 				s.Press("?")
 				d := s.M.Frame().Dialog
 				if len(d.Lines) > 18 || frame.Widest(d.Lines) > textWidth(s.M) || keysIn(d.Lines) != 12 {

@@ -36,17 +36,20 @@ func openHome(m *Model) {
 		return
 	}
 	m.pauseLab()
-	m.home = &home{Menu: Menu{Items: homeItems}, status: m.status}
+	m.home = &home{Menu: Menu{Items: homeItems}, status: m.Status.Current()}
 	m.home.At = len(homeItems(m)) - len(curlItems(m)) - len(raftexampleItems(m)) - 1
 	m.home.refresh(m)
-	m.overlay, m.status = m.home, frame.Status{}
+	m.overlay = m.home
+	m.Status.Clear()
 }
 
 // AtHome reports whether the home screen covers this screen.
 func (s *stacked) AtHome() bool { return s.home != nil }
 
 // ShowAnswer is ShowNote for the answer to a line of the prompt, which the home screen shows too.
-func (m *Model) ShowAnswer(note string) { m.status = frame.Status{Note: note, Explains: m.AtHome()} }
+func (m *Model) ShowAnswer(note string) {
+	m.Status.Show(frame.Status{Note: note, Explains: m.AtHome()})
+}
 
 // refresh reads the files on which the content depends. The reader's progress changes while a lesson
 // covers the home screen. Drawing the picture and reading the course take longer than a frame, so both run in the
@@ -68,7 +71,8 @@ func (h *home) refresh(m *Model) {
 // closeHome returns to the screen that the home screen covers.
 func closeHome(m *Model) {
 	h := m.home
-	m.home, m.overlay, m.status = nil, nil, h.status
+	m.home, m.overlay = nil, nil
+	m.Status.Show(h.status)
 	if h.atStart {
 		m.mode.welcome(m)
 	}
@@ -79,8 +83,8 @@ func closeHome(m *Model) {
 func homeItems(m *Model) []Item {
 	byHand := Item{Does: m.T("Step by hand"), Line: m.T("debug it Ready by Ready, or stage by stage"), Act: func(m *Model) { m.Open(Options{told: true}) }}
 	switch own := ownCluster(m); {
-	case own == nil, own.state.Settings.Delay > 0 && own.trace.newest() == 0:
-	case own.trace.newest() == 0:
+	case own == nil, own.Viewer.State().Settings.Delay > 0 && own.Viewer.Newest() == 0:
+	case own.Viewer.Newest() == 0:
 		byHand.Act = returnTo(own)
 	default:
 		byHand.Line = m.T("a new cluster; your old one stays open")
@@ -88,7 +92,7 @@ func homeItems(m *Model) []Item {
 	others := otherHomeItems(m)
 	hidden := max(len(others)-1, 0)
 	more := Item{Does: m.T("Examples"), Line: m.T("a put, a snapshot, a crash, raftexample and more"), Act: func(m *Model) { openExamples(m, others[:hidden]...) }}
-	if m.runsExample() {
+	if m.Viewer.RunsExample() {
 		more.Line = m.T("six tours of raftexample, and more")
 	}
 	if hidden > 0 {
@@ -108,8 +112,8 @@ func otherHomeItems(m *Model) (items []Item) {
 	if whyNoFiles(m) == "" {
 		items = append(items, Item{Does: m.T("Open your own cluster"), Line: m.T("log files or data directories of etcd"), Act: chooseFiles})
 	}
-	if b := m.below; b != nil && b.trace.newest() > 0 {
-		items = append(items, Item{Does: m.T("Back to the one before"), Line: m.F("it is still at step %d; closes this one", b.at), Act: leaveForBelow})
+	if b := m.below; b != nil && b.Viewer.Newest() > 0 {
+		items = append(items, Item{Does: m.T("Back to the one before"), Line: m.F("it is still at step %d; closes this one", b.Viewer.At()), Act: leaveForBelow})
 	}
 	if !m.home.atStart {
 		items = append(items, backItem(m))
@@ -119,11 +123,11 @@ func otherHomeItems(m *Model) (items []Item) {
 
 // backItem returns the item that closes the home screen.
 func backItem(m *Model) Item {
-	back := Item{Does: m.Say(m.mode.Traits().Back), Line: m.F("it is still at step %d", m.at), Act: closeHome}
-	if m.clusterRuns() {
+	back := Item{Does: m.Say(m.mode.Traits().Back), Line: m.F("it is still at step %d", m.Viewer.At()), Act: closeHome}
+	if m.Viewer.ClusterRuns() {
 		back.Line = m.T("it is still running")
 	}
-	if own := ownCluster(m); m.mode.Traits().narrated && own != nil && own != m && own.trace.newest() > 0 {
+	if own := ownCluster(m); m.mode.Traits().narrated && own != nil && own != m && own.Viewer.Newest() > 0 {
 		back.Does = m.T("Back to the example") // the user has a cluster of their own
 	}
 	return back
@@ -175,7 +179,7 @@ func leaveForBelow(m *Model) {
 }
 
 func (h *home) key(m *Model, k tea.KeyMsg) {
-	switch m.actionIn(onMain, k) {
+	switch m.Keys.actionIn(onMain, k) {
 	case keyaction.Quit:
 		quit(m)
 	case keyaction.Help:
@@ -198,7 +202,7 @@ func (h *home) key(m *Model, k tea.KeyMsg) {
 			return
 		}
 		h.Menu.key(m, k)
-		m.Refuse(h.refused)
+		m.Status.Refuse(h.refused)
 	}
 }
 
@@ -209,10 +213,10 @@ func (h *home) show(m *Model, f *frame.Frame) {
 	if h.hidden {
 		never = m.Within("key", "show this at the start")
 	}
-	down := m.placeHint(m.row(keyaction.MenuDown))
-	f.Keys = []frame.Hint{{Key: m.KeyOf(keyaction.MenuChoose), Does: m.Within("key", "start")}, {Key: down.Key, Does: down.Does}}
+	down := m.Keys.placeHint(m.Keys.row(keyaction.MenuDown))
+	f.Keys = []frame.Hint{{Key: m.Keys.Of(keyaction.MenuChoose), Does: m.Within("key", "start")}, {Key: down.Key, Does: down.Does}}
 	if !h.atStart {
-		f.Keys = append(f.Keys, frame.Hint{Key: m.KeyOf(keyaction.Leave), Does: m.Within("screen", "back")})
+		f.Keys = append(f.Keys, frame.Hint{Key: m.Keys.Of(keyaction.Leave), Does: m.Within("screen", "back")})
 	}
 	if h.rescued > 0 {
 		f.Keys = append(f.Keys, frame.Hint{Key: rescuedKey, Does: m.T("unsaved sessions")})
@@ -220,7 +224,7 @@ func (h *home) show(m *Model, f *frame.Frame) {
 	if m.role.Rights().Files {
 		f.Keys = append(f.Keys, frame.Hint{Key: "x", Does: never})
 	}
-	f.Last = []frame.Hint{{Key: m.KeyOf(keyaction.Help), Does: m.keyText("help")}, {Key: m.KeyOf(keyaction.Quit), Does: m.quitHint()}}
+	f.Last = []frame.Hint{{Key: m.Keys.Of(keyaction.Help), Does: m.Keys.keyText("help")}, {Key: m.Keys.Of(keyaction.Quit), Does: m.quitHint()}}
 }
 
 // shown returns the content of the home screen.
@@ -238,7 +242,7 @@ func (h *home) shown(m *Model) *frame.Home {
 	}
 	shown := &frame.Home{
 		About: about, Picture: homePicture(m),
-		Last: m.F("%s or :%s opens this screen again at any time.", m.KeyOf(keyaction.HomeScreen), homeWord), Chosen: h.selected(items),
+		Last: m.F("%s or :%s opens this screen again at any time.", m.Keys.Of(keyaction.HomeScreen), homeWord), Chosen: h.selected(items),
 	}
 	if s.Error || s.Busy || s.Explains {
 		shown.Note, shown.Error = s.Note, s.Error
@@ -276,10 +280,10 @@ func (h *home) toggle(m *Model) {
 	}
 	switch {
 	case err != nil:
-		m.ShowError(m.F("this cannot be saved: %v", err))
+		m.Status.ShowError(m.F("this cannot be saved: %v", err))
 	case h.hidden:
-		m.status = frame.Status{Note: m.T("raftviz will begin with this screen"), Explains: true}
+		m.Status.Show(frame.Status{Note: m.T("raftviz will begin with this screen"), Explains: true})
 	default:
-		m.status = frame.Status{Note: m.F("raftviz will begin with a cluster; %s opens this screen", m.KeyOf(keyaction.HomeScreen)), Explains: true}
+		m.Status.Show(frame.Status{Note: m.F("raftviz will begin with a cluster; %s opens this screen", m.Keys.Of(keyaction.HomeScreen)), Explains: true})
 	}
 }

@@ -16,8 +16,8 @@ func TestAnExampleShowsEachCaptionLongEnough(t *testing.T) {
 			if caption == "" {
 				continue
 			}
-			for !strings.HasPrefix(p.M.status.Note, string(caption)) {
-				if !p.M.play.On() {
+			for !strings.HasPrefix(p.M.Status.Current().Note, string(caption)) {
+				if !p.M.Player.On() {
 					t.Fatalf("%s ends without %q:\n%s", name, caption, p.M.View())
 				}
 				p.PlayNext()
@@ -26,8 +26,8 @@ func TestAnExampleShowsEachCaptionLongEnough(t *testing.T) {
 				t.Errorf("%q stays for %v", caption, d)
 			}
 		}
-		if p.M.Past() {
-			t.Errorf("%s has its last caption at step %d, before its end", name, p.M.at)
+		if p.M.Viewer.Past() {
+			t.Errorf("%s has its last caption at step %d, before its end", name, p.M.Viewer.At())
 		}
 	}
 }

@@ -31,7 +31,7 @@ func homePicture(m *Model) *grid.Grid {
 	if !scene.HasShowcase(m.width, m.height) {
 		return nil
 	}
-	if picture, ok := homePictures.Load(homePictureKey{m.Language.Code(), m.charset}); ok {
+	if picture, ok := homePictures.Load(homePictureKey{m.Language.Code(), m.Keys.charset}); ok {
 		return picture.(*grid.Grid)
 	}
 	return new(grid.Grid)

@@ -73,10 +73,10 @@ func TestAnElectionIsExplainedWhileItPlays(t *testing.T) {
 	p.Press("enter")
 	var said []string
 	for range 100 {
-		if text, _, _ := strings.Cut(p.M.status.Note, "."); !slices.Contains(said, text) {
+		if text, _, _ := strings.Cut(p.M.Status.Current().Note, "."); !slices.Contains(said, text) {
 			said = append(said, text)
 		}
-		if !p.M.play.On() {
+		if !p.M.Player.On() {
 			break
 		}
 		p.PlayNext()
@@ -176,26 +176,26 @@ func TestAnExampleGoesOnWithTheUsersCommands(t *testing.T) {
 	p.Press("R", "P")
 	p.PlayToTheEnd()
 	p.Shows("n3 has caught up")
-	newest := p.M.trace.newest()
+	newest := p.M.Viewer.Newest()
 	p.Press("{", "P")
 	p.PlayToTheEnd()
-	if p.M.at != newest || p.M.trace.newest() != newest {
-		t.Errorf("playing everything again ends at step %d of %d, want %d", p.M.at, p.M.trace.newest(), newest)
+	if p.M.Viewer.At() != newest || p.M.Viewer.Newest() != newest {
+		t.Errorf("playing everything again ends at step %d of %d, want %d", p.M.Viewer.At(), p.M.Viewer.Newest(), newest)
 	}
 	p.Press("{", "esc", "u")
-	if p.M.trace.newest() >= newest {
-		t.Errorf("after undo there are still %d steps", p.M.trace.newest())
+	if p.M.Viewer.Newest() >= newest {
+		t.Errorf("after undo there are still %d steps", p.M.Viewer.Newest())
 	}
 	p.Press("ctrl+r")
-	if p.M.trace.newest() != newest {
-		t.Errorf("after redo there are %d steps, want %d", p.M.trace.newest(), newest)
+	if p.M.Viewer.Newest() != newest {
+		t.Errorf("after redo there are %d steps, want %d", p.M.Viewer.Newest(), newest)
 	}
-	example, at := p.M, p.M.at
+	example, at := p.M, p.M.Viewer.At()
 	p.Press("H")
 	p.Shows("Classroom walkthrough")
 	p.Press("esc")
-	if p.M != example || p.M.at != at || p.M.overlay != nil {
-		t.Errorf("esc shows step %d, want the example at step %d", p.M.at, at)
+	if p.M != example || p.M.Viewer.At() != at || p.M.overlay != nil {
+		t.Errorf("esc shows step %d, want the example at step %d", p.M.Viewer.At(), at)
 	}
 	p.Press("H", "q")
 	p.Shows("quit without saving?")
@@ -226,14 +226,14 @@ func TestOpeningAnotherScreenLosesNothing(t *testing.T) {
 	p.Press(":open ../../internal/open/testdata/incidents/stalled-leader-with-data", "enter")
 	p.Shows("gamma lost its leadership")
 	p.Press("q")
-	if p.M.view().Tick != 2 {
-		t.Errorf("the cluster is at tick %d, want 2", p.M.view().Tick)
+	if p.M.Viewer.View().Tick != 2 {
+		t.Errorf("the cluster is at tick %d, want 2", p.M.Viewer.View().Tick)
 	}
 	p.Press(":examples put", "enter", "t", "q")
 	p.Shows("leave without saving?")
 	p.Press("y")
-	if len(p.All()) != 1 || p.M.view().Tick != 2 {
-		t.Errorf("%d screens are open, tick %d; want the first one", len(p.All()), p.M.view().Tick)
+	if len(p.All()) != 1 || p.M.Viewer.View().Tick != 2 {
+		t.Errorf("%d screens are open, tick %d; want the first one", len(p.All()), p.M.Viewer.View().Tick)
 	}
 }
 
@@ -256,7 +256,7 @@ func TestExamplesPlayToTheirEnds(t *testing.T) {
 		want := ends[name]
 		p := openAtHome(t, 200, 60)
 		p.Press(":examples "+name, "enter")
-		if !p.M.play.On() || !p.M.status.Explains {
+		if !p.M.Player.On() || !p.M.Status.Current().Explains {
 			t.Errorf("%s does not begin to play with a sentence:\n%s", name, p.M.View())
 		}
 		for i, text := range want {
@@ -315,8 +315,8 @@ func TestThingsToTryWorkAsWritten(t *testing.T) {
 				default:
 					s.Press(text)
 				}
-				if s.M.status.Error {
-					t.Fatalf("%s: %s", text, s.M.status.Note)
+				if s.M.Status.Current().Error {
+					t.Fatalf("%s: %s", text, s.M.Status.Current().Note)
 				}
 				if strings.HasPrefix(text, ":") {
 					s.M.overlay, s.M.wants = nil, nil
@@ -389,27 +389,27 @@ func TestTheHomeScreenLosesNothing(t *testing.T) {
 	for range 5 {
 		p.PlayNext()
 	}
-	example, at := p.M, p.M.at
+	example, at := p.M, p.M.Viewer.At()
 	var text string
 	for _, back := range []string{"esc", "H", "enter"} {
 		p.Press("H")
 		p.Shows("Back to your cluster", fmt.Sprintf("it is still at step %d", at), "Explore a cluster")
-		if p.M.play.On() {
+		if p.M.Player.On() {
 			t.Error("the cluster goes on behind the home screen")
 		}
 		p.Press(back)
-		if p.M != example || p.M.overlay != nil || p.M.at != at || !p.M.status.Explains || text != "" && p.M.status.Note != text {
-			t.Errorf("%s shows step %d with the status %+v, want the example at step %d with its text", back, p.M.at, p.M.status, at)
+		if p.M != example || p.M.overlay != nil || p.M.Viewer.At() != at || !p.M.Status.Current().Explains || text != "" && p.M.Status.Current().Note != text {
+			t.Errorf("%s shows step %d with the status %+v, want the example at step %d with its text", back, p.M.Viewer.At(), p.M.Status.Current(), at)
 		}
-		text = p.M.status.Note
+		text = p.M.Status.Current().Note
 	}
 	p.Press("H", "down", "enter") // another example
 	p.PlayToTheEnd()
 	p.Press("q")
 	p.Shows("Back to your cluster")
 	p.Press("esc")
-	if p.M != example || p.M.at != at {
-		t.Errorf("after another example, the screen shows step %d, want step %d of the first one", p.M.at, at)
+	if p.M != example || p.M.Viewer.At() != at {
+		t.Errorf("after another example, the screen shows step %d, want step %d of the first one", p.M.Viewer.At(), at)
 	}
 }
 
@@ -440,7 +440,7 @@ func TestPlayingPausesForAQuestion(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	p.Press(":examples put", "enter", "t", "P", "q")
 	p.Shows("leave without saving?")
-	if p.M.play.On() {
+	if p.M.Player.On() {
 		t.Error("the cluster goes on behind the question")
 	}
 }
@@ -459,7 +459,7 @@ func TestTickByTickHasCalmTicksAndSingleCandidates(t *testing.T) {
 	p.Do("run 20 settled", "expect leader == 2 && term == 2")
 	calm := 0
 	for range 6 {
-		if p.Press("."); len(p.M.view().Messages) == 0 {
+		if p.Press("."); len(p.M.Viewer.View().Messages) == 0 {
 			calm++
 		}
 	}
@@ -494,7 +494,7 @@ func TestTheHomeScreenSaysWhichClusterIsYours(t *testing.T) {
 func TestStepByHandKeepsTheOldClusterBelowTheNewOne(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	p.Press("down", "down", "enter", strings.Repeat(")", 14), "c")
-	old, at := p.M, p.M.at
+	old, at := p.M, p.M.Viewer.At()
 	for range 2 { // the second time, the cluster is still new
 		p.Press("H", "up", "up", "up", "enter")
 		if p.showsNewest(0); len(p.All()) != 2 {

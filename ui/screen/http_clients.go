@@ -97,7 +97,7 @@ func (m *Model) serve(send func(tea.Msg)) {
 		return
 	}
 	// The ports are locked while they log, and a frame reads their addresses. So the log must not wait for the screen.
-	errorLog := serverLog(func(line string) { go send(func() { m.ShowError(line) }) })
+	errorLog := serverLog(func(line string) { go send(func() { m.Status.ShowError(line) }) })
 	m.ports.Serve(m.labMembers(send), log.New(errorLog, "", 0))
 }
 

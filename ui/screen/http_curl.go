@@ -59,10 +59,10 @@ func (t curlTarget) requests() []curlRequest {
 // curlTarget returns the target for the newest step, at which requests arrive. If no node has a REST API, it returns
 // the usual target, and false.
 func (m *Model) curlTarget() (t curlTarget, ok bool) {
-	if m.apiAddress == nil || m.trace.len == 0 {
+	if m.apiAddress == nil || m.Viewer.Len() == 0 {
 		return usualCurlTarget, false
 	}
-	v := &m.trace.step(m.trace.newest()).View
+	v := &m.Viewer.Step(m.Viewer.Newest()).View
 	id := chooseServingNode(v, m.apiAddress)
 	if id == 0 {
 		return usualCurlTarget, false
@@ -161,10 +161,10 @@ func inviteCurl(m *Model) string {
 
 // adviseFirstRequest is inviteCurl for a paused lab that would accept a put, and has not had one.
 func adviseFirstRequest(m *Model) string {
-	if isPausedAtNewest := !m.playing() && !m.Past(); !m.servesAPI() || !isPausedAtNewest {
+	if isPausedAtNewest := !m.Viewer.Playing() && !m.Viewer.Past(); !m.servesAPI() || !isPausedAtNewest {
 		return ""
 	}
-	if hasHadRequest := len(m.summary.OperationsUpTo(m.at)) > 0; hasHadRequest || offer.Put(m.view()).Exists() {
+	if hasHadRequest := len(m.Viewer.Summary().OperationsUpTo(m.Viewer.At())) > 0; hasHadRequest || offer.Put(m.Viewer.View()).Exists() {
 		return ""
 	}
 	return inviteCurl(m)
@@ -175,7 +175,7 @@ func welcomeClient(m *Model) string {
 	if m.curlLine() == "" {
 		return ""
 	}
-	return subject.Sentences(m.F("A put needs a leader, so press %s and wait for the election.", m.KeyOf(keyaction.Play)), inviteCurl(m))
+	return subject.Sentences(m.F("A put needs a leader, so press %s and wait for the election.", m.Keys.Of(keyaction.Play)), inviteCurl(m))
 }
 
 // addCurl adds the four requests, and says how to use them.
@@ -185,11 +185,11 @@ func (h *helpPage) addCurl(m *Model) {
 	case isServed && m.mode.Traits().realTime:
 		h.text(m.T("Run these in another terminal. After a POST, start the new member with raftviz live --join."))
 	case isServed:
-		h.text(m.F("Run these in another terminal. After each one, %s follows it, Ready by Ready.", m.KeyOf(keyaction.NextReady)))
-	case m.runsProgram():
+		h.text(m.F("Run these in another terminal. After each one, %s follows it, Ready by Ready.", m.Keys.Of(keyaction.NextReady)))
+	case m.Viewer.RunsProgram():
 		h.text(m.T("raftviz debug --http serves these requests, and records them. A replay lacks a request that you send to a process directly."))
 	case mayListen(m):
-		h.text(m.F("This cluster has no REST API. For one that has, press %s and choose “%s”, or start raftviz --http.", m.KeyOf(keyaction.HomeScreen), m.Say(curlTitle)))
+		h.text(m.F("This cluster has no REST API. For one that has, press %s and choose “%s”, or start raftviz --http.", m.Keys.Of(keyaction.HomeScreen), m.Say(curlTitle)))
 	default:
 		h.text(m.T("These need raftviz --http on your own machine. Here, type :http PUT /my-key hello, or :http GET /my-key."))
 	}

@@ -113,7 +113,7 @@ func TestANewcomerPutsAKeyWithCurlAndFollowsItWithin15Keys(t *testing.T) {
 	u.Shows("Run the curl line below")
 	u.run(u.curlLine(), "204")
 	u.Shows("put /my-key hello", "A PUT has arrived over HTTP. Press ) to follow it")
-	for ; !strings.Contains(u.M.status.Note, "all nodes have applied it"); keys = append(keys, ")") {
+	for ; !strings.Contains(u.M.Status.Current().Note, "all nodes have applied it"); keys = append(keys, ")") {
 		if len(keys) == 15 {
 			t.Fatalf("after %q, the screen is\n%s", keys, u.M.View())
 		}
@@ -132,7 +132,7 @@ func TestTheFourLinesOfTheHelpWork(t *testing.T) {
 		u.Shows(want.note) // the request has closed the help
 		u.Do("run 5", "settle")
 	}
-	if got := u.M.NodeList(u.M.view().Node(1).Config.Voters, " "); got != "n1 n2 n3" || !u.M.view().Node(4).Removed {
+	if got := u.M.NodeList(u.M.Viewer.View().Node(1).Config.Voters, " "); got != "n1 n2 n3" || !u.M.Viewer.View().Node(4).Removed {
 		t.Errorf("the voters are %v, want that n4 was added and removed", got)
 	}
 }
@@ -154,7 +154,7 @@ func TestARefusedRequestNamesAKeyThatHelps(t *testing.T) {
 	u.Shows("A put needs a leader, so press P")
 	line := u.curlLine()
 	u.run(line, "503 n1 knows no leader at term 1. In raftviz, P runs the cluster.")
-	for u.Press("P"); u.M.view().Node(1).Lead == 0; {
+	for u.Press("P"); u.M.Viewer.View().Node(1).Lead == 0; {
 		u.PlayNext()
 	}
 	u.run(line, "204")

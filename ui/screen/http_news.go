@@ -13,6 +13,7 @@ import (
 	"raftviz/ui/internal/pane/offer"
 	"raftviz/ui/screen/cmdrunner"
 	"raftviz/ui/screen/keyaction"
+	"raftviz/ui/screen/status"
 )
 
 // This file tells the user about the requests of HTTP clients, and tells a client what the user can do for it.
@@ -31,18 +32,21 @@ func (m *Model) clientRan(visible *Model, method string, out cmdrunner.Outcome) 
 		m.overlay = nil
 	}
 	m.unsaved = m.unsaved || out.Made() > 0
-	m.echo, m.notice, m.offer = out.Line, heldResult{}, "" // the client has typed it
-	if out.Err != nil && out.Made() == 0 {                 // the client gets the whole error
-		m.status = frame.Status{Line: out.Line, Note: oneLine(firstLine(m.Say(out.Err))), Error: true}
+	m.Status.SetEcho(out.Line) // the client has typed it
+	m.Status.DropNotice()
+	m.Status.Offer("")
+	if out.Err != nil && out.Made() == 0 { // the client gets the whole error
+		m.Status.Show(frame.Status{Line: out.Line, Note: status.OneLine(firstLine(m.Say(out.Err))), Error: true})
 	} else {
 		m.report(Outcome{Outcome: out}, 0)
 		m.announceRequest(method, Outcome{Outcome: out})
 	}
 	if m.home != nil {
-		m.home.status, m.status = m.status, frame.Status{}
+		m.home.status = m.Status.Current()
+		m.Status.Clear()
 	}
 	if m.isCovered(visible) {
-		showNotice(visible, m.F("A %s has reached your cluster with the REST API, which this screen covers.", method))
+		visible.Status.ShowNotice(m.F("A %s has reached your cluster with the REST API, which this screen covers.", method))
 	}
 }
 
@@ -50,17 +54,17 @@ func (m *Model) isCovered(visible *Model) bool { return m != visible || m.home !
 
 // announceRequest adds to the status that a client has sent its command, and how to follow it. A refusal stays as it is.
 func (m *Model) announceRequest(method string, out Outcome) {
-	if m.status.Error {
+	if m.Status.Current().Error {
 		return
 	}
 	text := m.F("A %s has arrived over HTTP.", method)
 	switch value := m.readValue(out); {
 	case value != "":
 		text = m.F("A %s has arrived over HTTP: %s.", method, value)
-	case !m.playing():
-		text = subject.Sentences(text, m.F("Press %s to follow it, Ready by Ready.", m.KeyOf(keyaction.NextReady)))
+	case !m.Viewer.Playing():
+		text = subject.Sentences(text, m.F("Press %s to follow it, Ready by Ready.", m.Keys.Of(keyaction.NextReady)))
 	}
-	m.explain(text)
+	m.Status.Explain(text)
 	m.holdResult()
 }
 
@@ -71,20 +75,20 @@ func (m *Model) adviseClient(visible *Model, id view.NodeID, method string, refu
 		return m.T("A retry cannot help; change the request.")
 	}
 	if m.isCovered(visible) {
-		advice = m.joined(m.T("return to this cluster"), advice)
-	} else if m.Past() { // no command has run, so the status has nothing about the request
-		m.ShowError(m.joined(m.T("an HTTP request was refused, because this is an older step"), advice))
+		advice = m.Status.Join(m.T("return to this cluster"), advice)
+	} else if m.Viewer.Past() { // no command has run, so the status has nothing about the request
+		m.Status.ShowError(m.Status.Join(m.T("an HTTP request was refused, because this is an older step"), advice))
 	}
 	return m.F("In raftviz, %s.", advice)
 }
 
 func (m *Model) findRemedyForClient(id view.NodeID, method string, refusal error) string {
-	v := m.view()
+	v := m.Viewer.View()
 	switch n := v.Node(id); {
 	case m.running != nil:
-		return m.F("%s stops the running command", m.KeyOf(keyaction.Leave))
-	case m.Past():
-		return m.F("%s goes to the newest step", m.KeyOf(keyaction.Newest))
+		return m.F("%s stops the running command", m.Keys.Of(keyaction.Leave))
+	case m.Viewer.Past():
+		return m.F("%s goes to the newest step", m.Keys.Of(keyaction.Newest))
 	case n == nil || n.Removed:
 		return m.T(":help curl has the address of another node")
 	case n.Starting():
@@ -96,7 +100,7 @@ func (m *Model) findRemedyForClient(id view.NodeID, method string, refusal error
 	case errors.As(refusal, new(commandError)):
 		return ""
 	case isCutFromLeader(v, id):
-		return m.F("%s and then h heals the network", m.KeyOf(keyaction.Faults))
+		return m.F("%s and then h heals the network", m.Keys.Of(keyaction.Faults))
 	}
 	return cmp.Or(m.remedy(findObstacle(v, id, method)), m.howToGoOn(offer.Wait), m.T("let the cluster run on"))
 }

@@ -33,8 +33,8 @@ func openMembers(t *testing.T, w, h int, members view.Names, lines ...string) *s
 	s := newScreen(t, session.With(lab), append([]string{"settle"}, lines...)...)
 	s.Send(tea.WindowSizeMsg{Width: w, Height: h})
 	s.Wait(s.M.Init())
-	if s.M.status.Error {
-		t.Fatalf("a command fails: %+v", s.M.status)
+	if s.M.Status.Current().Error {
+		t.Fatalf("a command fails: %+v", s.M.Status.Current())
 	}
 	return s
 }
@@ -46,19 +46,19 @@ func TestMembersWithRealIDsAreSelectedByNumber(t *testing.T) {
 	s := openMembers(t, 120, 40, real, "campaign gamma", "settle", "put x 1", "settle")
 	s.Shows("gamma", "alpha", "beta")
 	for key, want := range map[string]view.NodeID{"alt+1": 0x4fa144323b14869d, "alt+2": 0x8e9e05c52164694d, "alt+3": 0xf05ee5a8bd3d4d2e} {
-		if s.Press(key); s.M.selected != want {
-			t.Errorf("%s selects %v, want %v", key, s.M.selected, want)
+		if s.Press(key); s.M.Viewer.Selected() != want {
+			t.Errorf("%s selects %v, want %v", key, s.M.Viewer.Selected(), want)
 		}
 	}
 	s.Press("alt+2")
 	s.Press("c")
-	if n := s.M.view().Node(0x8e9e05c52164694d); n.Up {
+	if n := s.M.Viewer.View().Node(0x8e9e05c52164694d); n.Up {
 		t.Error("the key c does not crash the selected node alpha")
 	}
 	s.Press("f")
 	s.Shows("restart alpha")
 	s.Press("R")
-	if n := s.M.view().Node(0x8e9e05c52164694d); !n.Up {
+	if n := s.M.Viewer.View().Node(0x8e9e05c52164694d); !n.Up {
 		t.Error("the menu does not restart alpha")
 	}
 	s.Press("m")
@@ -68,8 +68,8 @@ func TestMembersWithRealIDsAreSelectedByNumber(t *testing.T) {
 	s.Send(screentest.Runes("node:alpha kind:crash"))
 	s.Press("enter")
 	s.Shows("crashed")
-	if s.M.found == nil || s.M.status.Error {
-		t.Errorf("the filter is refused: %+v", s.M.status)
+	if s.M.Viewer.Found() == nil || s.M.Status.Current().Error {
+		t.Errorf("the filter is refused: %+v", s.M.Status.Current())
 	}
 }
 

@@ -58,7 +58,7 @@ func TestAClickSelectsAFieldOfAnotherNode(t *testing.T) {
 	item := frame.Item{Kind: frame.Identifier, Node: 2, Name: "appliedIndex"}
 	s.ClickAt(s.FindItem(item))
 	s.Shows("appliedIndex: 4", "entriesToApply, publishSnapshot")
-	if got := s.M.cursor(frame.InsidePane); got != item {
+	if got := s.M.Viewer.Cursor(frame.InsidePane); got != item {
 		t.Errorf("%+v is selected", got)
 	}
 }
@@ -74,13 +74,13 @@ func TestTheViewInsideFollowsStepsWithoutAReady(t *testing.T) {
 func TestTheCallsOfAStepMoveOneAfterAnother(t *testing.T) {
 	s := openInside(t, 80, 24)
 	s.Do("put x 1", "back")
-	s.M.play.Motion.Next() // the timer of the put's first motion
-	before, pictures := s.M.trace.newest(), map[string]bool{}
+	s.M.Player.Motion.Next() // the timer of the put's first motion
+	before, pictures := s.M.Viewer.Newest(), map[string]bool{}
 	for _, cmd := s.M.Update(screentest.Runes(" ")); cmd != nil; _, cmd = s.M.Update(cmd()) {
 		pictures[s.M.View()] = true
 	}
-	if len(pictures) < 20 || s.M.trace.newest() != before {
-		t.Errorf("the put has %d pictures, and has made %d steps", len(pictures), s.M.trace.newest()-before)
+	if len(pictures) < 20 || s.M.Viewer.Newest() != before {
+		t.Errorf("the put has %d pictures, and has made %d steps", len(pictures), s.M.Viewer.Newest()-before)
 	}
 }
 
@@ -89,7 +89,7 @@ func TestTheHomeScreenPlaysRaftexample(t *testing.T) {
 	p.Press("down", "down", "down", "down", "enter", "up", "up", "up", "up", "enter")
 	p.Shows("raftexample on n1 (etcd 3.6)", "Next come a PUT")
 	p.PlayToTheEnd()
-	p.M.play.Motion.Stop()
+	p.M.Player.Motion.Stop()
 	p.Shows("n1 serves x=1 again", `▲ "1"`)
 }
 
@@ -98,7 +98,7 @@ func TestTheHomeScreenPlaysTheRaftexampleOf2020(t *testing.T) {
 	p.Press("down", "down", "down", "down", "enter", "up", "up", "up", "enter")
 	p.Shows("raftexample on n1 (2020)", "chan *string", "lastIndex")
 	p.PlayToTheEnd()
-	p.M.play.Motion.Stop()
+	p.M.Player.Motion.Stop()
 	p.Shows("The restart hangs", "✗ closed")
 }
 
@@ -106,11 +106,11 @@ func TestEscDeselectsAndStaysInTheTour(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	p.Press(":examples raftexample", "enter", " ", "down")
 	p.Shows("httpKVAPI: serves")
-	at := p.M.at
+	at := p.M.Viewer.At()
 	for range 3 {
 		p.Press("esc")
-		if item := p.M.cursors[frame.InsidePane]; item != (frame.Item{}) || p.M.at != at || p.M.page != frame.InsidePage {
-			t.Fatalf("esc at step %d shows step %d in view %v, with %+v selected", at, p.M.at, p.M.page, item)
+		if item := p.M.Viewer.Item(frame.InsidePane); item != (frame.Item{}) || p.M.Viewer.At() != at || p.M.Viewer.Page() != frame.InsidePage {
+			t.Fatalf("esc at step %d shows step %d in view %v, with %+v selected", at, p.M.Viewer.At(), p.M.Viewer.Page(), item)
 		}
 	}
 }

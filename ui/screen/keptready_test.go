@@ -16,14 +16,14 @@ func afterPut(t *testing.T, settings string, lines ...string) *screen {
 func TestAnIdleClusterKeepsTheLastReadyThatDidSomething(t *testing.T) {
 	for _, settings := range []string{"", "nodes=5 delay=1", "raft=3.7", "raft=3.7 async=true"} {
 		s := afterPut(t, settings, "run 200")
-		take := s.M.at
-		for s.M.trace.step(take).NewReady() == nil {
+		take := s.M.Viewer.At()
+		for s.M.Viewer.Step(take).NewReady() == nil {
 			take--
 		}
 		keeps := func() {
 			t.Helper()
 			s.Shows("then only heartbeats", "✓ done")
-			if got, want := s.M.Frame().ShownReady(), s.M.trace.step(take).NewReady(); got != want {
+			if got, want := s.M.Frame().ShownReady(), s.M.Viewer.Step(take).NewReady(); got != want {
 				t.Fatalf("%q: the screen has %v, want %v", settings, got, want)
 			}
 		}
@@ -43,7 +43,7 @@ func TestSingleStepsShowEachHeartbeat(t *testing.T) {
 	for _, key := range []string{" ", "left", "right"} {
 		for range 15 {
 			s.Press(key)
-			if m := s.M.Step(s.M.at).Message; m != nil && m.Type == raftpb.MsgHeartbeatResp {
+			if m := s.M.Viewer.Step(s.M.Viewer.At()).Message; m != nil && m.Type == raftpb.MsgHeartbeatResp {
 				s.Shows("this step has led to no Ready")
 			} else if !s.M.Frame().ShownReady().OnlyHeartbeats() {
 				t.Fatalf("after %q the screen is\n%s", key, s.M.View())
@@ -56,7 +56,7 @@ func TestTheEventsFoldIdleHeartbeats(t *testing.T) {
 	s := afterPut(t, "", "settle", "run 200", "crash 3", "run 30")
 	s.M.showView(frame.EventsPage)
 	s.Shows("a=1", "200 rounds of heartbeats", "crashed", "with losses")
-	if s.Press("O"); strings.Contains(s.M.View(), "rounds of heartbeats") || s.M.page != frame.EventsPage {
+	if s.Press("O"); strings.Contains(s.M.View(), "rounds of heartbeats") || s.M.Viewer.Page() != frame.EventsPage {
 		t.Errorf("the unfolded events are\n%s", s.M.View())
 	}
 }

@@ -39,7 +39,7 @@ func TestEarlyKeysRunInOrder(t *testing.T) {
 	s := unopened(t, Options{})
 	s.typeEarly(screentest.Runes(":note"), screentest.Runes(" "), screentest.Runes("one"), cookedEnter, screentest.Runes("Sc:no"))
 	s.Resize(80, 24)
-	s.ranCommands("note one", "settle", "crash "+s.M.view().Word(s.M.selected))
+	s.ranCommands("note one", "settle", "crash "+s.M.Viewer.View().Word(s.M.Viewer.Selected()))
 	if got := s.inputValue(); got != "no" {
 		t.Errorf("the prompt has %q", got)
 	}
@@ -49,7 +49,7 @@ func TestEarlyKeysGoOnOnTheScreenThatTheyOpen(t *testing.T) {
 	s := unopened(t, Options{Home: true})
 	s.typeEarly(cookedEnter, screentest.Runes("2"))
 	s.Resize(80, 24)
-	if s.M.below == nil || s.M.viewName() != "ready" {
+	if s.M.below == nil || s.M.Viewer.ViewName() != "ready" {
 		t.Errorf("want view 2 of the example, got\n%s", s.M.View())
 	}
 }

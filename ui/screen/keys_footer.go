@@ -53,7 +53,7 @@ func (m *Model) withLoopKeys(ofMode []frame.Hint, taken []string) (keys []frame.
 		return ofMode, taken
 	}
 	for _, h := range ofLoop {
-		taken = append(taken, m.named(h.Action).keys...)
+		taken = append(taken, m.Keys.named(h.Action).keys...)
 	}
 	ofMode = slices.DeleteFunc(ofMode, func(h frame.Hint) bool { return h.Action == keyaction.ChangeLoop.Name() })
 	goesOn := slices.IndexFunc(ofMode, func(h frame.Hint) bool { return h.Action == keyaction.LessonNext.Name() })
@@ -68,8 +68,8 @@ func (m *Model) lessonHints() (hints []frame.Hint, taken []string) {
 	if !m.hasLesson() {
 		return nil, nil
 	}
-	for i := range m.keys {
-		b := &m.keys[i]
+	for i := range m.Keys.keys {
+		b := &m.Keys.keys[i]
 		if b.place != onLesson || b.whyNot(m) != "" {
 			continue
 		}
@@ -85,7 +85,7 @@ func (m *Model) lessonHints() (hints []frame.Hint, taken []string) {
 // a request.
 func (m *Model) Hints(actions ...keyaction.ID) (hints []frame.Hint) {
 	for _, action := range actions {
-		b := m.row(action)
+		b := m.Keys.row(action)
 		if len(b.keys) > 0 && isUseful(m, b) && b.whyNot(m) == "" && m.Allows(action.Name()) {
 			hints = append(hints, b.hintNow(m))
 		}
@@ -95,7 +95,7 @@ func (m *Model) Hints(actions ...keyaction.ID) (hints []frame.Hint) {
 
 // hintFor returns the hint for the key of an action, with another text than its usual one.
 func (m *Model) hintFor(id keyaction.ID, does string) frame.Hint {
-	return frame.Hint{Key: m.KeyOf(id), Does: does, Action: id.Name()}
+	return frame.Hint{Key: m.Keys.Of(id), Does: does, Action: id.Name()}
 }
 
 // isUseful reports whether a key that a mode asks for is worth its hint now.
@@ -110,13 +110,13 @@ func isUseful(m *Model, b *binding) bool {
 // Allows reports whether the mode allows the action with this name. A menu is allowed if any of its commands is.
 func (m *Model) Allows(action string) bool {
 	isAllowed := func(it Item) bool { return !it.IsHeading && m.mode.WhyForbidden(m, it.Line) == "" }
-	switch b := m.named(action); b.id {
+	switch b := m.Keys.named(action); b.id {
 	case keyaction.Faults:
 		return slices.ContainsFunc(faultItems(m), isAllowed)
 	case keyaction.WhatBreaks: // a task allows the search together with the command "loop"
 		return m.Allows(keyaction.ChangeLoop.Name())
 	case keyaction.Members:
-		return slices.ContainsFunc(changesOf(m, m.selected), isAllowed)
+		return slices.ContainsFunc(changesOf(m, m.Viewer.Selected()), isAllowed)
 	default:
 		return isAllowed(Item{Line: b.line})
 	}
@@ -125,9 +125,9 @@ func (m *Model) Allows(action string) bool {
 // withMainKeys returns the useful keys of the main screen after those of a mode, without the keys that it has taken.
 func (m *Model) withMainKeys(keys []frame.Hint, taken []string) (all, end []frame.Hint) {
 	keys = slices.Grow(keys, 24)
-	if m.pane() == frame.ReportPane && m.hasSelected() {
-		b := m.row(keyaction.Inspect)
-		keys, taken = append(keys, frame.Hint{Key: m.charset.Keys(b.label), Does: m.reportHint(), Action: b.id.Name()}), append(taken, b.firstKey()...)
+	if m.Viewer.Pane() == frame.ReportPane && m.Viewer.HasSelected() {
+		b := m.Keys.row(keyaction.Inspect)
+		keys, taken = append(keys, frame.Hint{Key: m.Keys.charset.Keys(b.label), Does: m.reportHint(), Action: b.id.Name()}), append(taken, b.firstKey()...)
 	}
 	for r := urgent; r < atEnd; r++ {
 		keys = m.appendHints(keys, r, taken)
@@ -139,8 +139,8 @@ func (m *Model) withMainKeys(keys []frame.Hint, taken []string) (all, end []fram
 
 // appendHints appends the hints of a rank. It leaves out the keys that the mode has taken.
 func (m *Model) appendHints(hints []frame.Hint, r rank, taken []string) []frame.Hint {
-	for i := range m.keys {
-		b, h := &m.keys[i], m.keys[i].hint
+	for i := range m.Keys.keys {
+		b, h := &m.Keys.keys[i], m.Keys.keys[i].hint
 		if b.place != onMain || b.rank(m) != r {
 			continue
 		}
@@ -171,15 +171,15 @@ func (b *binding) rank(m *Model) rank {
 	if isUrgentPlay && hasSteppedByHand(m) { // the key that goes back takes its place
 		return spare
 	}
-	if b.id == keyaction.Step && m.goesByTicks() && m.width < roomyLine && offersNextReady(m) { // the key that crashes must name its node
+	if b.id == keyaction.Step && m.Viewer.GoesByTicks() && m.width < roomyLine && offersNextReady(m) { // the key that crashes must name its node
 		return spare
 	}
 	isUrgentRestart := b.id == keyaction.Restart && b.hint.rank == urgent
-	isNarrowClusterView := m.width < roomyLine && m.page == frame.ClusterPage
+	isNarrowClusterView := m.width < roomyLine && m.Viewer.Page() == frame.ClusterPage
 	if isUrgentRestart && isNarrowClusterView && canStep(m) {
 		return usual
 	}
-	if b.id == keyaction.NextTick && b.hint.rank == urgent && !m.byTicks && m.page != frame.ClusterPage {
+	if b.id == keyaction.NextTick && b.hint.rank == urgent && !m.Viewer.ByTicks() && m.Viewer.Page() != frame.ClusterPage {
 		return usual
 	}
 	return b.hint.rank
@@ -189,28 +189,32 @@ func (b *binding) rank(m *Model) rank {
 func stepsByHand(m *Model) bool { return m.mode.Traits().byHand && paused(m) }
 
 // offersTickBack reports whether the way back in the bottom line is a whole tick.
-func offersTickBack(m *Model) bool { return stepsByHand(m) && m.goesByTicks() && offersNextReady(m) }
+func offersTickBack(m *Model) bool {
+	return stepsByHand(m) && m.Viewer.GoesByTicks() && offersNextReady(m)
+}
 
 // offersStepBack reports whether the way back in the bottom line is one step.
-func offersStepBack(m *Model) bool { return (m.Past() || stepsByHand(m)) && !offersTickBack(m) }
+func offersStepBack(m *Model) bool { return (m.Viewer.Past() || stepsByHand(m)) && !offersTickBack(m) }
 
 // hintNow returns the hint for a key of the main screen or of a lesson.
 func (b *binding) hintNow(m *Model) frame.Hint {
-	does := m.keyText(b.texts(m).does)
+	does := m.Keys.keyText(b.texts(m).does)
 	switch {
 	case b.id == keyaction.Leave:
 		does = m.Within("key", "stop")
-	case b.id == keyaction.Step && m.playing():
+	case b.id == keyaction.Step && m.Viewer.Playing():
 		does = m.Within("key", "pause")
 	case b.id == keyaction.Down:
-		return frame.Hint{Key: m.KeyOf(keyaction.Up) + Unless(!m.charset.ASCII, "/") + m.KeyOf(keyaction.Down), Does: m.Within("key", "choose"), Action: keyaction.Up.Name()}
+		return frame.Hint{Key: m.Keys.Of(keyaction.Up) + Unless(!m.Keys.charset.ASCII, "/") + m.Keys.Of(keyaction.Down), Does: m.Within("key", "choose"), Action: keyaction.Up.Name()}
 	case b.id == keyaction.Quit:
 		does = m.quitHint()
 	case b.caption != nil:
 		does = cmp.Or(b.caption(m), does)
 	}
-	return frame.Hint{Key: m.charset.Keys(b.label), Does: does, Target: b.target(m), Action: b.id.Name()}
+	return frame.Hint{Key: m.Keys.charset.Keys(b.label), Does: does, Target: b.target(m), Action: b.id.Name()}
 }
 
 // hasSteppedByHand reports whether the user steps by hand, sees the newest step, and has an earlier one.
-func hasSteppedByHand(m *Model) bool { return stepsByHand(m) && m.at > m.trace.oldest && !m.Past() }
+func hasSteppedByHand(m *Model) bool {
+	return stepsByHand(m) && m.Viewer.At() > m.Viewer.Oldest() && !m.Viewer.Past()
+}

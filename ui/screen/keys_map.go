@@ -13,8 +13,8 @@ import (
 	"raftviz/ui/screen/keyaction"
 )
 
-// keymap has the keys of a screen.
-type keymap struct {
+// Keymap has the keys of a screen.
+type Keymap struct {
 	language *lang.Language
 	// keys is the table of all keys. remapped has the first key of each action that the user has
 	// given other keys, by the name of the action.
@@ -28,37 +28,37 @@ type keymap struct {
 	charset frame.Signs
 }
 
-func newKeymap(in *lang.Language) keymap {
-	return keymap{language: in, keys: keyTable(), hidden: keyaction.View(frame.ReportPage)}
+func newKeymap(in *lang.Language) Keymap {
+	return Keymap{language: in, keys: keyTable(), hidden: keyaction.View(frame.ReportPage)}
 }
 
 // row returns the binding of an action.
-func (km *keymap) row(id keyaction.ID) *binding {
+func (km *Keymap) row(id keyaction.ID) *binding {
 	return km.binding(func(b *binding) bool { return b.id == id })
 }
 
 // named returns the binding for a name that comes back from a frame or from the page, nil for none.
-func (km *keymap) named(name string) *binding {
+func (km *Keymap) named(name string) *binding {
 	return km.binding(func(b *binding) bool { return name == b.id.Name() })
 }
 
 // Supply gives a row of the table the action of a mode or a role, and replaces the reasons for which it may do nothing.
-func (km *keymap) Supply(id keyaction.ID, do Action, why ...Reason) {
+func (km *Keymap) Supply(id keyaction.ID, do Action, why ...Reason) {
 	b := km.row(id)
 	b.do, b.why = do, why
 }
 
 // Restrict adds a reason for which an action may do nothing.
-func (km *keymap) Restrict(id keyaction.ID, why Reason) {
+func (km *Keymap) Restrict(id keyaction.ID, why Reason) {
 	b := km.row(id)
 	b.why = append(slices.Clip(b.why), why)
 }
 
 // Caption lets the words of an action in the bottom line change. If words returns "", the action has its usual ones.
-func (km *keymap) Caption(id keyaction.ID, words func(m *Model) string) { km.row(id).caption = words }
+func (km *Keymap) Caption(id keyaction.ID, words func(m *Model) string) { km.row(id).caption = words }
 
 // binding returns the first binding that matches, nil for none.
-func (km *keymap) binding(matches func(b *binding) bool) *binding {
+func (km *Keymap) binding(matches func(b *binding) bool) *binding {
 	for i := range km.keys {
 		if matches(&km.keys[i]) {
 			return &km.keys[i]
@@ -67,8 +67,8 @@ func (km *keymap) binding(matches func(b *binding) bool) *binding {
 	return nil
 }
 
-// KeyOf returns the first key of an action as the screen writes it, or its button.
-func (km *keymap) KeyOf(id keyaction.ID) string {
+// Of returns the first key of an action as the screen writes it, or its button.
+func (km *Keymap) Of(id keyaction.ID) string {
 	b := km.row(id)
 	if len(b.keys) == 0 {
 		return km.language.T("(no key)")
@@ -78,12 +78,12 @@ func (km *keymap) KeyOf(id keyaction.ID) string {
 
 // boundIn returns the binding of a key in a place, nil for none. Full-width punctuation without a binding of its own has
 // that of its ASCII form.
-func (km *keymap) boundIn(p place, k tea.KeyMsg) *binding {
+func (km *Keymap) boundIn(p place, k tea.KeyMsg) *binding {
 	return km.boundAmong(func(b *binding) bool { return b.place == p }, k)
 }
 
 // boundAmong is boundIn for the bindings that match.
-func (km *keymap) boundAmong(matches func(*binding) bool, k tea.KeyMsg) *binding {
+func (km *Keymap) boundAmong(matches func(*binding) bool, k tea.KeyMsg) *binding {
 	boundTo := func(key string) *binding {
 		return km.binding(func(b *binding) bool { return matches(b) && slices.Contains(b.keys, key) && b.id != km.hidden })
 	}
@@ -94,7 +94,7 @@ func (km *keymap) boundAmong(matches func(*binding) bool, k tea.KeyMsg) *binding
 }
 
 // actionIn returns the id of a key's action in a place, nil if it has none.
-func (km *keymap) actionIn(p place, k tea.KeyMsg) keyaction.ID {
+func (km *Keymap) actionIn(p place, k tea.KeyMsg) keyaction.ID {
 	if b := km.boundIn(p, k); b != nil {
 		return b.id
 	}
@@ -102,10 +102,10 @@ func (km *keymap) actionIn(p place, k tea.KeyMsg) keyaction.ID {
 }
 
 // keyText translates a text of the table of keys.
-func (km *keymap) keyText(text string) string { return km.language.Within("key", text) }
+func (km *Keymap) keyText(text string) string { return km.language.Within("key", text) }
 
 // placeHints returns the keys of an overlay for the bottom line.
-func (km *keymap) placeHints(p place) []frame.Hint {
+func (km *Keymap) placeHints(p place) []frame.Hint {
 	var hints []frame.Hint
 	for _, b := range km.keys {
 		if b.place == p && b.hint.rank == usual {
@@ -116,7 +116,7 @@ func (km *keymap) placeHints(p place) []frame.Hint {
 }
 
 // placeHint returns the hint for a key of an overlay. In ASCII, an arrow key has its name, which its words must not repeat.
-func (km *keymap) placeHint(b *binding) frame.Hint {
+func (km *Keymap) placeHint(b *binding) frame.Hint {
 	h := frame.Hint{Key: km.charset.Keys(b.label), Does: km.keyText(b.does), Action: b.id.Name()}
 	switch {
 	case h.Key != h.Does:
@@ -132,7 +132,7 @@ func (km *keymap) placeHint(b *binding) frame.Hint {
 
 // remap gives actions the user's keys. keys has them by the name of the action. They must be valid.
 // The other actions keep those of their default keys that the user has not taken, which may be none.
-func (km *keymap) remap(keys map[string][]string) {
+func (km *Keymap) remap(keys map[string][]string) {
 	taken := map[place][]string{}
 	for _, b := range km.keys {
 		for _, k := range keys[b.id.Name()] {
@@ -154,9 +154,9 @@ func (km *keymap) remap(keys map[string][]string) {
 			}
 		}
 		b.keys, b.label = ks, config.Shown(ks)
-		km.remapped[b.id.Name()] = km.KeyOf(b.id)
+		km.remapped[b.id.Name()] = km.Of(b.id)
 		if len(ks) == 0 {
-			b.label, b.hint = km.KeyOf(b.id), never
+			b.label, b.hint = km.Of(b.id), never
 		}
 	}
 }
@@ -164,6 +164,6 @@ func (km *keymap) remap(keys map[string][]string) {
 // firstKey returns a list with the first key, which is empty if the action has no key.
 func (b *binding) firstKey() []string { return b.keys[:min(len(b.keys), 1)] }
 
-func (km *keymap) pausedNote() string {
-	return km.language.F("the cluster is paused; %s resumes it", km.KeyOf(keyaction.Play))
+func (km *Keymap) pausedNote() string {
+	return km.language.F("the cluster is paused; %s resumes it", km.Of(keyaction.Play))
 }

@@ -1,62 +1,66 @@
 package screen
 
 import (
+	"cmp"
 	"slices"
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/explain/why"
 	"raftviz/cluster/view"
+	"raftviz/ui/frame"
 	"raftviz/ui/internal/pane/offer"
 	"raftviz/ui/screen/keyaction"
 )
 
-// This file keeps the screen from offering what would be refused, and names the key that helps after a refusal.
+// This file says why a key can do nothing, keeps the screen from offering it, and names the key that helps.
 
 // offersKey reports whether the screen may propose the key of an action now.
-func (m *Model) offersKey(id keyaction.ID) bool { return m.row(id).offered(m) }
+func (m *Model) offersKey(id keyaction.ID) bool { return m.Keys.row(id).offered(m) }
 
 func (b *binding) offered(m *Model) bool {
 	return b.whyNot(m) == "" && m.worksHere(b.line) && (b.offeredIf == nil || b.offeredIf(m))
 }
 
-func canPut(m *Model) bool      { return !offer.Put(m.view()).Exists() }
-func canCampaign(m *Model) bool { return !offer.Campaign(m.view(), m.selected).Exists() }
-func canSnapshot(m *Model) bool { return !m.snapshotObstacle(m.selected).Exists() }
-func canTickAll(m *Model) bool  { return m.view().ClientNode() != 0 }
-func canUndo(m *Model) bool     { return m.state.CanUndo }
+func canPut(m *Model) bool { return !offer.Put(m.Viewer.View()).Exists() }
+func canCampaign(m *Model) bool {
+	return !offer.Campaign(m.Viewer.View(), m.Viewer.Selected()).Exists()
+}
+func canSnapshot(m *Model) bool { return !m.snapshotObstacle(m.Viewer.Selected()).Exists() }
+func canTickAll(m *Model) bool  { return m.Viewer.View().ClientNode() != 0 }
+func canUndo(m *Model) bool     { return m.Viewer.State().CanUndo }
 
 func isMemberDown(m *Model) bool {
-	down, _ := m.nodeToRestart()
+	down, _ := nodeToRestart(&m.Viewer)
 	return down != 0
 }
 
 func canChangeMembers(m *Model) bool {
-	return !offer.Change(m.view()).Exists() || !offer.LeaveJoint(m.view()).Exists()
+	return !offer.Change(m.Viewer.View()).Exists() || !offer.LeaveJoint(m.Viewer.View()).Exists()
 }
 
 func canStep(m *Model) bool {
-	return m.replays() || slices.ContainsFunc(m.view().Nodes, func(n *view.Node) bool { return n.Up || n.Starting() })
+	return m.replays() || slices.ContainsFunc(m.Viewer.View().Nodes, func(n *view.Node) bool { return n.Up || n.Starting() })
 }
 
 func canTick(m *Model) bool {
-	return !offer.Node(m.view(), m.selected).Exists() && m.node().FsyncLeft == 0
+	return !offer.Node(m.Viewer.View(), m.Viewer.Selected()).Exists() && m.Viewer.Node().FsyncLeft == 0
 }
 
 func canRunStage(m *Model) bool {
-	n := m.node()
+	n := m.Viewer.Node()
 	return n != nil && (n.StalledTicks == 0 && n.FsyncLeft == 0 || n.BusyLane() != view.NoLane)
 }
 
 func canDeliver(m *Model) bool {
-	v := m.view()
-	return !m.clusterRuns() && !slices.ContainsFunc(v.Messages, func(f view.InFlight) bool {
-		return f.ID == m.message() && v.Node(f.To) != nil && v.Node(f.To).StalledTicks > 0
+	v := m.Viewer.View()
+	return !m.Viewer.ClusterRuns() && !slices.ContainsFunc(v.Messages, func(f view.InFlight) bool {
+		return f.ID == selectedMessage(&m.Viewer) && v.Node(f.To) != nil && v.Node(f.To).StalledTicks > 0
 	})
 }
 
 // remedyAfter names the key that helps after raft has refused the request of a command, "" for none.
 func (m *Model) remedyAfter(out Outcome) string {
-	s := m.trace.step(out.First)
+	s := m.Viewer.Step(out.First)
 	v := &s.View
 	switch e := &s.Events[0]; {
 	case e.Kind == view.Campaigned:
@@ -93,17 +97,17 @@ func (m *Model) remedy(o offer.Obstacle) string {
 	case offer.Work, offer.Wait, offer.Elect, offer.Finish:
 		return m.howToGoOn(o.Remedy)
 	case offer.Write:
-		if put := offer.Put(m.view()); put.Exists() {
+		if put := offer.Put(m.Viewer.View()); put.Exists() {
 			return m.remedy(put)
 		}
-		return m.F("%s puts a key", m.KeyOf(keyaction.Put))
+		return m.F("%s puts a key", m.Keys.Of(keyaction.Put))
 	case offer.ChangeConfig:
-		return m.F("%s and then J leaves it", m.KeyOf(keyaction.Members))
+		return m.F("%s and then J leaves it", m.Keys.Of(keyaction.Members))
 	case offer.OtherNode:
 		if _, isMenu := m.overlay.(*Menu); isMenu {
-			return m.F("%s selects another node", m.KeyOf(keyaction.MenuNextNode))
+			return m.F("%s selects another node", m.Keys.Of(keyaction.MenuNextNode))
 		}
-		return m.F("%s selects another node", m.KeyOf(keyaction.NextNode))
+		return m.F("%s selects another node", m.Keys.Of(keyaction.NextNode))
 	}
 	return ""
 }
@@ -111,31 +115,31 @@ func (m *Model) remedy(o offer.Obstacle) string {
 // howToGoOn names the key for a remedy that needs steps. Without a majority, steps alone do not help.
 func (m *Model) howToGoOn(r offer.Remedy) string {
 	switch {
-	case r == offer.Work && !m.playing():
-		return m.F("%s runs the pending Readies", m.KeyOf(keyaction.Settle))
+	case r == offer.Work && !m.Viewer.Playing():
+		return m.F("%s runs the pending Readies", m.Keys.Of(keyaction.Settle))
 	case m.needsRestart():
 		return m.howToRestart()
 	case m.needsHealing():
-		return m.F("%s and then h heals the network", m.KeyOf(keyaction.Faults))
-	case m.playing() && r == offer.Elect:
+		return m.F("%s and then h heals the network", m.Keys.Of(keyaction.Faults))
+	case m.Viewer.Playing() && r == offer.Elect:
 		return m.T("try again when a node leads")
-	case m.playing() || !canStep(m):
+	case m.Viewer.Playing() || !canStep(m):
 		return ""
-	case r == offer.Elect && m.offersKey(keyaction.Campaign) && len(why.Candidates(m.view())) == 0 && m.node().Role == view.Follower:
-		return m.F("%s starts an election", m.KeyOf(keyaction.Campaign))
+	case r == offer.Elect && m.offersKey(keyaction.Campaign) && len(why.Candidates(m.Viewer.View())) == 0 && m.Viewer.Node().Role == view.Follower:
+		return m.F("%s starts an election", m.Keys.Of(keyaction.Campaign))
 	}
-	return m.F("%s runs the cluster", m.KeyOf(keyaction.Play))
+	return m.F("%s runs the cluster", m.Keys.Of(keyaction.Play))
 }
 
 // needsRestart reports whether too many voters are down for a majority.
 func (m *Model) needsRestart() bool {
-	v := m.view()
+	v := m.Viewer.View()
 	return isMemberDown(m) && !hasMajority(v, func(_, to view.NodeID) bool { return v.Node(to) != nil && !v.Node(to).Down() })
 }
 
 // needsHealing reports whether the network separates each node from a majority.
 func (m *Model) needsHealing() bool {
-	v := m.view()
+	v := m.Viewer.View()
 	return v.ClientNode() != 0 && !hasMajority(v, func(from, to view.NodeID) bool { return from == to || v.Links.Between(from, to) == nil })
 }
 
@@ -143,17 +147,17 @@ func (m *Model) howToRestart() string {
 	if !m.Allows(keyaction.Restart.Name()) {
 		return ""
 	}
-	id, isClear := m.nodeToRestart()
+	id, isClear := nodeToRestart(&m.Viewer)
 	if !isClear && m.mustSelect(id) {
-		return m.F("select %v with %s, and %s restarts it", id, m.KeyOf(keyaction.NextNode), m.KeyOf(keyaction.Restart))
+		return m.F("select %v with %s, and %s restarts it", id, m.Keys.Of(keyaction.NextNode), m.Keys.Of(keyaction.Restart))
 	}
-	return m.F("%s restarts %v", m.KeyOf(keyaction.Restart), id)
+	return m.F("%s restarts %v", m.Keys.Of(keyaction.Restart), id)
 }
 
 // mustSelect reports whether the user must select a node before a key acts on it. It is false for 0, and on a touch screen,
 // where each node has its own menu.
 func (m *Model) mustSelect(id view.NodeID) bool {
-	return id != 0 && id != m.selected && !m.appearance.touch
+	return id != 0 && id != m.Viewer.Selected() && !m.appearance.touch
 }
 
 // hasMajority reports whether a node that is up reaches a majority of its voters, or has yet to apply the entries that add them.
@@ -168,7 +172,7 @@ func (m *Model) unlessObstacle(o offer.Obstacle, it Item) Item {
 	if o.Exists() && it.disabled == "" {
 		it.disabled, it.remedy = m.Say(o.Why), m.remedyFromDialog(o, keyaction.MenuClose)
 		if it.runsFirst = it.Key != "" && m.canRunFirst(o); it.runsFirst {
-			it.remedy = m.F("%s first runs until a leader is ready", m.KeyOf(keyaction.MenuChoose))
+			it.remedy = m.F("%s first runs until a leader is ready", m.Keys.Of(keyaction.MenuChoose))
 		}
 	}
 	return it
@@ -180,5 +184,147 @@ func (m *Model) remedyFromDialog(o offer.Obstacle, closes keyaction.ID) string {
 	if text == "" || o.Remedy == offer.OtherNode {
 		return text
 	}
-	return m.F("after %s, %s", m.KeyOf(closes), text)
+	return m.F("after %s, %s", m.Keys.Of(closes), text)
+}
+
+// Unless returns "" if the condition holds, else the text why.
+func Unless(holds bool, why string) string {
+	if holds {
+		return ""
+	}
+	return why
+}
+
+// WhyBusy returns why no command can start, "" if none is running.
+func WhyBusy(m *Model) string {
+	if m.running == nil {
+		return ""
+	}
+	return m.F("a command is running; %s stops it", m.Keys.Of(keyaction.Leave))
+}
+
+// whyNoChange returns why no command can change the cluster now, "" if one can. A live cluster can
+// be changed only at its newest step.
+func whyNoChange(m *Model) string { return cmp.Or(whyUnchangeable(m), WhyBusy(m)) }
+
+// whyNoPut is whyNoChange for the form of a put, whose command can wait for the keys before it.
+func whyNoPut(m *Model) string { return cmp.Or(whyUnchangeable(m), whyBusyWithOther(m)) }
+
+// whyUnchangeable returns why no command can change the cluster at the shown step, "" if one can.
+func whyUnchangeable(m *Model) string {
+	if why := whyFixed(m); why != "" {
+		return why
+	}
+	if m.mode.Traits().realTime && m.Viewer.Past() {
+		return m.F("this is step %d; a live cluster changes only at its newest step, %s shows it", m.Viewer.At(), m.Keys.Of(keyaction.Leave))
+	}
+	return ""
+}
+
+// whyNoStep returns why the key "step" can do nothing now, "" if it can. While the screen plays, this key
+// pauses it.
+func whyNoStep(m *Model) string {
+	if m.Viewer.Playing() || m.replays() {
+		return WhyBusy(m)
+	}
+	return whyNoChange(m)
+}
+
+// whyRealTime returns why the speed cannot change, "" if it can.
+func whyRealTime(m *Model) string {
+	return Unless(!m.mode.Traits().realTime || m.Viewer.Past(), m.T("a live cluster runs in real time"))
+}
+
+// whyNoNode returns why no command can act on a node, "" if this process runs the node.
+func whyNoNode(m *Model, id view.NodeID) string {
+	switch n := m.Viewer.View().Node(id); {
+	case n == nil:
+		return m.F("there is no %v", id)
+	case n.Remote:
+		return m.F("%v runs in another process", n.ID)
+	}
+	return ""
+}
+
+// whyNotUp returns why the selected node is not up, "" if it is.
+func whyNotUp(m *Model) string {
+	if why := whyNotRunning(m); why != "" || m.Viewer.Node().Up {
+		return why
+	}
+	return m.F("%v is still starting; %s runs the next step", m.Viewer.Selected(), m.Keys.Of(keyaction.Step))
+}
+
+// whyNotRunning returns why the process of the selected node does not run, "" if it does. The node can be
+// starting.
+func whyNotRunning(m *Model) string { return whyStopped(m, m.Viewer.Selected()) }
+
+func whyStopped(m *Model, id view.NodeID) string {
+	n := m.Viewer.View().Node(id)
+	if why := whyNoNode(m, id); why != "" || n.Up || n.Starting() {
+		return why
+	}
+	if n.Removed {
+		return m.F("%v was removed", id)
+	}
+	if !m.Allows(keyaction.Restart.Name()) {
+		return m.F("%v is down", id)
+	}
+	return m.F("%v is down; %s restarts it", id, m.Keys.Of(keyaction.Restart))
+}
+
+// whyNoRestart returns why the key restarts no node, "" if it restarts one.
+func whyNoRestart(m *Model) string {
+	down, isClear := targetOfRestart(&m.Viewer)
+	if down == 0 {
+		return m.T("no node is down")
+	}
+	return Unless(isClear, m.F("%v is selected; select %v with %s first", m.Viewer.Selected(), down, m.Keys.Of(keyaction.NextNode)))
+}
+
+// whyNoReady returns why the selected node has no Ready to process, "" if it has one.
+func whyNoReady(m *Model) string { return whyNoReadyOn(m, m.Viewer.Selected()) }
+
+func whyNoReadyOn(m *Model, id view.NodeID) string {
+	if n := m.Viewer.View().Node(id); n != nil && n.Threads != nil && (n.BusyLane() != view.NoLane || n.HasResponses()) {
+		return ""
+	}
+	if why := whyStopped(m, id); why != "" {
+		return why
+	}
+	if n := m.Viewer.View().Node(id); n.Ready == nil && !n.ReadyWaiting {
+		return m.F("%v has no Ready; %s runs the next step", n.ID, m.Keys.Of(keyaction.Step))
+	}
+	return ""
+}
+
+func whyNoMessage(m *Model) string {
+	return Unless(selectedMessage(&m.Viewer) != 0, m.T("no message is in flight"))
+}
+
+func whyNotInLogs(m *Model) string {
+	if m.Viewer.Pane() != frame.LogsPane {
+		return m.F("this key works only in the logs; %s shows them", m.Keys.Of(keyaction.View(frame.LogsPage)))
+	}
+	return ""
+}
+
+// WhyNoOlder returns why the screen can show no older step, "" if it can.
+func WhyNoOlder(m *Model) string {
+	switch m.Viewer.At() {
+	case 0:
+		return m.T("this is the first step")
+	case m.Viewer.Oldest():
+		return m.T("this is the oldest step that is kept")
+	}
+	return ""
+}
+
+// WhyNoNewer returns why the screen can show no newer step, "" if it can.
+func WhyNoNewer(m *Model) string { return Unless(m.Viewer.Past(), m.T("this is the newest step")) }
+
+func whyNoViolation(m *Model) string {
+	if found := m.lookups.shownVerdict(&m.Viewer); found != nil && len(found.Violations) > 0 {
+		return Unless(violation(&m.Viewer) != nil, m.T("a read is wrong; :check explains it"))
+	}
+	return Unless(violation(&m.Viewer) != nil, m.T("no property is violated"))
 }

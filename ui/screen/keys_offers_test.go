@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"raftviz/cluster/labtest"
-	"raftviz/ui/frame"
 	"raftviz/ui/screen/keyaction"
 )
 
@@ -22,7 +21,7 @@ func TestNothingIsOfferedThatWouldBeRefused(t *testing.T) {
 			r := rand.New(rand.NewPCG(uint64(seed), 0))
 			s := open(t, 80, 24, fmt.Sprintf("cluster seed=%d nodes=%d %s", seed, 1+(seed+2)%5, settings[seed%len(settings)]))
 			accepted := map[string]bool{}
-			for i := 0; i < 100 && s.M.violation() == nil; i++ {
+			for i := 0; i < 100 && violation(&s.M.Viewer) == nil; i++ {
 				accepted[s.acceptOffer(r)] = true
 				s.disturb(r)
 			}
@@ -37,7 +36,7 @@ func TestNothingIsOfferedThatWouldBeRefused(t *testing.T) {
 func (s *screen) disturb(r *rand.Rand) {
 	lines := []string{"step", "step 2", "step 3", "step 7", "step 20", "settle", "run 3", "until leader != 0 within 40", "heal", "restart N",
 		"put k v", "stall N 2", "change ~N explicit", "snapshot N"}
-	nodes := s.M.view().Nodes
+	nodes := s.M.Viewer.View().Nodes
 	someNode := func() string { return fmt.Sprintf("%d", nodes[r.IntN(len(nodes))].ID) }
 	s.Send(func() { s.M.Run(strings.ReplaceAll(lines[r.IntN(len(lines))], "N", someNode())) })
 	s.M.overlay = nil
@@ -48,11 +47,11 @@ func (s *screen) disturb(r *rand.Rand) {
 func (s *screen) offersWithoutMenu() [][]string {
 	var offers [][]string
 	for name := range strings.FieldsSeq("next-tick step stage ready tick tick-all settle deliver drop campaign snapshot crash restart") {
-		if s.M.offersKey(s.M.named(name).id) {
-			offers = append(offers, s.M.named(name).firstKey())
+		if s.M.offersKey(s.M.Keys.named(name).id) {
+			offers = append(offers, s.M.Keys.named(name).firstKey())
 		}
 	}
-	if s.M.offersKey(keyaction.Undo) && s.M.at < 100 { // it repeats all steps
+	if s.M.offersKey(keyaction.Undo) && s.M.Viewer.At() < 100 { // it repeats all steps
 		offers = append(offers, []string{"u"})
 	}
 	if s.M.offersKey(keyaction.Put) {
@@ -69,7 +68,7 @@ func (s *screen) acceptOffer(r *rand.Rand) string {
 	addItems = func(key string, items []Item) {
 		for _, it := range items {
 			if key == "m" && it.Key == removeKey && strings.Contains(it.Does, "the leader") && it.disabled == "" { // the list of the members asks first
-				id := s.M.view().Leader()
+				id := s.M.Viewer.View().Leader()
 				key, it := key+" "+it.Key, removalOf(s.M, id)
 				it.Key = fmt.Sprint(uint64(id))
 				addItems(key, []Item{it})
@@ -89,15 +88,15 @@ func (s *screen) acceptOffer(r *rand.Rand) string {
 		addItems("f", faultItems(s.M))
 	}
 	keys := offers[r.IntN(len(offers))]
-	s.M.status = frame.Status{}
+	s.M.Status.Clear()
 	s.Press(keys...)
 	if me, isOpen := s.M.overlay.(*Menu); isOpen && me.refused != "" {
-		s.M.ShowError(me.refused)
+		s.M.Status.ShowError(me.refused)
 	}
 	if warned[strings.Join(keys, " ")] {
 		s.checkChangeIsReplaced()
-	} else if st := s.M.status; st.Error {
-		s.T.Fatalf("%q was offered, but: %s: %s\n%s", keys, st.Line, st.Note, strings.Join(s.M.state.Commands, "; "))
+	} else if st := s.M.Status.Current(); st.Error {
+		s.T.Fatalf("%q was offered, but: %s: %s\n%s", keys, st.Line, st.Note, strings.Join(s.M.Viewer.State().Commands, "; "))
 	}
 	return strings.Join(keys, " ")
 }
@@ -119,12 +118,12 @@ func TestARefusalNamesTheKeyThatHelps(t *testing.T) {
 		{led + "; change +4 explicit; settle", "m", "J leaves it"},
 	} {
 		s := open(t, 80, 24)
-		s.M.remap(map[string][]string{"settle": {"f1"}, "play": {"f2"}, "restart": {"f3"}})
+		s.M.Keys.remap(map[string][]string{"settle": {"f1"}, "play": {"f2"}, "restart": {"f3"}})
 		s.Enter(labtest.Lines(tt.before)...)
 		s.Press(strings.Fields(tt.keys)...)
 		if s.M.overlay != nil {
 			s.Shows(tt.want)
-		} else if st := s.M.status; !st.Error || !strings.Contains(st.Note, tt.want) {
+		} else if st := s.M.Status.Current(); !st.Error || !strings.Contains(st.Note, tt.want) {
 			t.Errorf("after %q and the keys %q, the status is %+v; want an error with %q", tt.before, tt.keys, st, tt.want)
 		}
 	}

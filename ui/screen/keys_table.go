@@ -24,7 +24,7 @@ func keyTable() []binding {
 				live:     help{does: "tick", more: "pause, then one whole tick", line: "goto tick …"},
 				recorded: help{does: "tick", more: "look at the next tick", line: "goto tick …"}},
 			{id: keyaction.PreviousTick, key: ",", does: "previous tick", more: "look at the previous tick", line: "goto tick …",
-				do: queued(previousTick), why: []Reason{whyNoTicks, whyBusyWithOther, WhyNoOlder}, hint: asWayBack, caption: func(m *Model) string { return m.keyText("back") },
+				do: queued(previousTick), why: []Reason{whyNoTicks, whyBusyWithOther, WhyNoOlder}, hint: asWayBack, caption: func(m *Model) string { return m.Keys.keyText("back") },
 				taps: taps{ofView: 2}},
 			{id: keyaction.NextReady, key: ")", does: "next Ready", more: "go on until a node takes the next Ready", line: "next",
 				do: queued(nextReady), why: []Reason{whyNoReadies, whyBusyWithOther, whyNothingFollows}, offeredIf: canStep, hint: toBeginWith, taps: taps{ofCluster: 1}, button: "next Ready"},
@@ -85,7 +85,7 @@ func keyTable() []binding {
 			{id: keyaction.Restart, key: "R", does: "restart", more: "restart the node from its disk", line: "restart N",
 				why: []Reason{whyNoChange, whyNoRestart}, hint: hint{rank: urgent, when: isMemberDown}, taps: taps{ofNode: 2}},
 			{id: keyaction.ChangeLoop, key: "M", does: "change the loop", more: "move the calls of the Ready loop, or switch them off", line: "loop all …",
-				do: func(m *Model) { m.ShowTicks(false); m.ShowLoop() }, why: []Reason{whyNoChange, whyNoOwnLoop}, offeredIf: canChangeLoop, taps: taps{ofCluster: 6}},
+				do: func(m *Model) { m.Viewer.ShowTicks(false); m.ShowLoop() }, why: []Reason{whyNoChange, whyNoOwnLoop}, offeredIf: canChangeLoop, taps: taps{ofCluster: 6}},
 		}),
 		group("views", viewKeys()),
 		group("views", []binding{
@@ -118,7 +118,7 @@ func keyTable() []binding {
 			{id: keyaction.NextNode, key: "tab l", label: "tab", does: "next node", more: "select the next node; l does the same", do: moveNode(1), hint: always},
 			{id: keyaction.PreviousNode, key: "shift+tab h", does: "previous node", do: moveNode(-1)},
 			{id: keyaction.Inspect, key: "enter", does: "inspect", more: "show all details of the selected item",
-				do: openSelected, hint: hint{front, func(m *Model) bool { return m.hasSelected() || isInTable(m) }}, taps: taps{ofNode: 13}},
+				do: openSelected, hint: hint{front, func(m *Model) bool { return m.Viewer.HasSelected() || isInTable(m) }}, taps: taps{ofNode: 13}},
 			{id: keyaction.ExactReady, key: "i", does: "exact Ready", more: "show or hide the Ready as raft returns it", synonyms: "rd struct fields",
 				do: toggleExact, why: []Reason{whyNoReadies}, taps: taps{ofView: 12}},
 			{id: keyaction.Copy, key: "y", does: "copy", more: "copy the item to the clipboard", do: copySelected},
@@ -207,10 +207,10 @@ func unsupplied(why say.Word) Reason { return func(m *Model) string { return m.S
 // whyNoPresenter also names the key for members, because people take "a" for "add".
 func whyNoPresenter(m *Model) string {
 	why := m.T("this key is for students in a class")
-	if members := m.row(keyaction.Members); members.isInBottomLine(m) && m.Allows(keyaction.Members.Name()) {
-		return m.joined(why, m.F("%s adds a node", m.KeyOf(keyaction.Members)))
+	if members := m.Keys.row(keyaction.Members); members.isInBottomLine(m) && m.Allows(keyaction.Members.Name()) {
+		return m.Status.Join(why, m.F("%s adds a node", m.Keys.Of(keyaction.Members)))
 	}
-	return m.joined(why, m.F("%s shows the keys", m.KeyOf(keyaction.Help)))
+	return m.Status.Join(why, m.F("%s shows the keys", m.Keys.Of(keyaction.Help)))
 }
 
 // group sets the heading of rows in the help.
@@ -232,7 +232,7 @@ func viewKeys() (rows []binding) {
 // nodeKeys returns a key for each node: alt+1, alt+2, alt+3 …
 func nodeKeys() (rows []binding) {
 	for number := 1; number <= view.MaxNodes; number++ {
-		choose := func(m *Model) { m.chooseNode(cmp.Or(m.view().Numbered(number), view.NodeID(number))) }
+		choose := func(m *Model) { m.chooseNode(cmp.Or(m.Viewer.View().Numbered(number), view.NodeID(number))) }
 		rows = append(rows, binding{id: keyaction.Node(number), key: fmt.Sprint("alt+", number), label: "alt-1 … 9", does: "select the node with this number", do: choose})
 	}
 	return rows

@@ -62,14 +62,14 @@ func TestANewKeyIsInTheHelpAndInItsMenus(t *testing.T) {
 	row := binding{id: fiveTicks{}, key: "f9", does: "new ticks", more: "tick five times", line: "tick N 5", taps: taps{ofCluster: 3, ofView: 1, ofNode: 1}}
 	row.setDefaults()
 	withRow := func(s *screen) *screen {
-		s.M.keys = append(s.M.keys, row)
+		s.M.Keys.keys = append(s.M.Keys.keys, row)
 		return s
 	}
 	for _, path := range [][]string{{"actions"}, {"view"}, {"actions", "n2"}} {
 		s := withRow(openPhone(t))
 		s.M.chooseNode(2)
 		s.tapButton(path[0], append(path[1:], row.does)...)
-		if got := s.M.view().Node(2).ElectionElapsed; got != 5 {
+		if got := s.M.Viewer.View().Node(2).ElectionElapsed; got != 5 {
 			t.Errorf("the item in %v has ticked n2 %d times, want 5", path, got)
 		}
 	}

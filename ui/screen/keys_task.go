@@ -36,7 +36,7 @@ func (m *Model) ActionsFor(c command.Command) []keyaction.ID {
 // keyFor returns the key that gives a command without a menu or the prompt, nil for none.
 func (m *Model) keyFor(c command.Command) *binding {
 	words := strings.Fields(c.String())
-	return m.binding(func(b *binding) bool {
+	return m.Keys.binding(func(b *binding) bool {
 		if b.place != onMain || b.id == keyaction.Faults || b.id == keyaction.Until || command.SpecOf(b.line) != c.Spec {
 			return false
 		}
@@ -55,10 +55,10 @@ func (m *Model) keyFor(c command.Command) *binding {
 // selects the next one.
 func (m *Model) MessageHints() []frame.Hint {
 	id, does := keyaction.NextPane, m.Within("key", "messages")
-	if m.pane() == frame.MessagesPane {
+	if m.Viewer.Pane() == frame.MessagesPane {
 		id, does = keyaction.Down, m.Within("key", "next message")
 	}
-	if len(m.view().Messages) == 0 || m.page != frame.ClusterPage {
+	if len(m.Viewer.View().Messages) == 0 || m.Viewer.Page() != frame.ClusterPage {
 		return nil
 	}
 	return []frame.Hint{m.hintFor(id, does)}

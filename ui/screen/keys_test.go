@@ -76,7 +76,7 @@ func TestMenuItemsHaveTheirOwnKeys(t *testing.T) {
 	} {
 		seen := map[string]bool{}
 		for _, it := range items {
-			if b := s.M.actionIn(inMenu, screentest.Runes(it.Key)); !it.IsHeading && (b != nil || seen[it.Key]) {
+			if b := s.M.Keys.actionIn(inMenu, screentest.Runes(it.Key)); !it.IsHeading && (b != nil || seen[it.Key]) {
 				t.Errorf("in the menu %s, the key %q of %q has another action too", name, it.Key, it.Does)
 			}
 			seen[it.Key] = true
@@ -134,7 +134,7 @@ func TestTheBottomLineHasFewKeysAndOneTarget(t *testing.T) {
 			}
 		}
 		if len(keys) > 7 || len(targets) > 2 {
-			t.Fatalf("at step %d, the bottom line has %v", s.M.at, keys)
+			t.Fatalf("at step %d, the bottom line has %v", s.M.Viewer.At(), keys)
 		}
 	}
 }
@@ -151,7 +151,7 @@ func TestARefusedCampaignNamesSettle(t *testing.T) {
 	s.Status("campaign 1", "S runs the pending Readies")
 	s.Do("settle", "campaign 1", "settle")
 	s.Press(":campaign 1", "enter")
-	if note := s.M.status.Note; !strings.HasSuffix(note, "n1 leads already; tab selects another node") {
+	if note := s.M.Status.Current().Note; !strings.HasSuffix(note, "n1 leads already; tab selects another node") {
 		t.Errorf("the campaign of the leader is refused with %q", note)
 	}
 }

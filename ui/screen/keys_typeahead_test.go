@@ -56,7 +56,7 @@ func (s *screen) pressAhead(keys ...string) {
 // ranCommands fails unless these commands have made the steps of the cluster.
 func (s *screen) ranCommands(want ...string) {
 	s.T.Helper()
-	if got := s.M.state.Commands; !slices.Equal(got, want) {
+	if got := s.M.Viewer.State().Commands; !slices.Equal(got, want) {
 		s.T.Errorf("the commands are %q, want %q", got, want)
 	}
 }
@@ -112,7 +112,7 @@ func TestOnlySoManyLinesWait(t *testing.T) {
 	s, end := holding(t, "settle")
 	s.M.ahead.waiting = slices.Repeat([]Action{func(*Model) {}}, maxWaiting)
 	s.pressAhead(":note a", "enter")
-	refusal := s.M.status.Note
+	refusal := s.M.Status.Current().Note
 	end()
 	if want := "1000 lines wait, and no more are allowed"; refusal != want {
 		t.Errorf("the note is %q, want %q", refusal, want)
@@ -129,7 +129,7 @@ func TestWaitingLinesRunOnTheScreenThatALineOpens(t *testing.T) {
 	top := drive(t, all.Top())
 	top.Wait(cmd)
 	s.ranCommands("settle")
-	if commands := top.M.state.Commands; !slices.Contains(commands, "note there") || top.inputValue() != "note hal" {
+	if commands := top.M.Viewer.State().Commands; !slices.Contains(commands, "note there") || top.inputValue() != "note hal" {
 		t.Errorf("the new screen has the commands %q, and %q at its prompt", commands, top.inputValue())
 	}
 }

@@ -45,7 +45,7 @@ func TestNoPaneMovesWhileTheInputsOfTheLayoutStay(t *testing.T) {
 		check := func(after string) {
 			s.M.overlay = nil
 			for _, name := range []string{"ready", "ring", "cluster"} {
-				s.M.setView(name)
+				s.M.Viewer.SetView(name)
 				f := s.M.Frame()
 				for _, size := range sizes {
 					inputs, now := fmt.Sprint(name, size, len(f.Nodes())), placesOnScreen(f, size[0], size[1])
@@ -99,7 +99,7 @@ func TestTheKeyOfViewTwoSwitchesBetweenTheTableAndTheLoop(t *testing.T) {
 
 func TestAKeyShowsTheRestOfALongCaption(t *testing.T) {
 	s := open(t, 80, 24)
-	s.M.explain(strings.Repeat("A long caption. ", 15) + "Finis.")
+	s.M.Status.Explain(strings.Repeat("A long caption. ", 15) + "Finis.")
 	s.Resize(80, 24)
 	s.Lacks("Finis.")
 	s.Click(`" more`)
@@ -122,7 +122,7 @@ func TestTheTimersBesideTheReadySayWhatATickHasDone(t *testing.T) {
 	for _, nodes := range []int{3, 9} {
 		s := open(t, 120, 35, fmt.Sprint("cluster seed=1 nodes=", nodes))
 		s.Press("1")
-		for s.M.view().Leader() == 0 {
+		for s.M.Viewer.View().Leader() == 0 {
 			s.Press(".")
 		}
 		s.Shows("── Timers · ", "timeout→candidate→leader", "voted for n")
@@ -136,9 +136,9 @@ func TestTheCaptionsOfTheExamplesAreWholeAt80x24(t *testing.T) {
 		p.Press(":examples "+e.name, "enter")
 		for range maxFrames {
 			if p.M.cutsStatus() {
-				t.Errorf("%s cuts %q", e.name, p.M.status.Note)
+				t.Errorf("%s cuts %q", e.name, p.M.Status.Current().Note)
 			}
-			if !p.M.play.On() {
+			if !p.M.Player.On() {
 				break
 			}
 			p.PlayNext()

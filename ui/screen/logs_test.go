@@ -13,7 +13,7 @@ func TestKeysSelectEntriesOfTheLogs(t *testing.T) {
 		"campaign 2", "settle")
 	checkSelected := func(node, index int) {
 		t.Helper()
-		if got := s.M.cursor(frame.LogsPane); got.Kind != frame.Entry || int(got.Node) != node || int(got.Number) != index {
+		if got := s.M.Viewer.Cursor(frame.LogsPane); got.Kind != frame.Entry || int(got.Node) != node || int(got.Number) != index {
 			t.Fatalf("%+v is selected, want entry %d of n%d", got, index, node)
 		}
 	}
@@ -25,7 +25,7 @@ func TestKeysSelectEntriesOfTheLogs(t *testing.T) {
 	s.Status("", "n1 2/5: commit index, applied")
 	s.Press(".", ".")
 	checkSelected(1, 6)
-	if !s.M.status.Error {
+	if !s.M.Status.Current().Error {
 		t.Error("at the last place, the key . shows no error")
 	}
 	s.Press("k", "k")
@@ -39,7 +39,7 @@ func TestKeysSelectEntriesOfTheLogs(t *testing.T) {
 	s.Press("end")
 	checkSelected(2, 6)
 	s.Shows("n2 3/6 no-op")
-	s.M.remap(map[string][]string{"next-place": {"f1"}})
+	s.M.Keys.remap(map[string][]string{"next-place": {"f1"}})
 	s.Press("1", "f1")
 	s.Status("", "f1 next place: this key works only in the logs; 3 shows them")
 }
@@ -48,11 +48,11 @@ func TestKeysSelectEntriesOfTheLogs(t *testing.T) {
 func TestKeysSelectMembersAndConfigurations(t *testing.T) {
 	s := open(t, 120, 40, "cluster seed=1", "settle", "campaign 1", "settle")
 	s.Press("5", "j", "j")
-	if got, want := s.M.cursor(frame.ProgressPane), (frame.Item{Kind: frame.Member, Node: 1, Number: 2}); got != want {
+	if got, want := s.M.Viewer.Cursor(frame.ProgressPane), (frame.Item{Kind: frame.Member, Node: 1, Number: 2}); got != want {
 		t.Errorf("%+v is selected, want %+v", got, want)
 	}
 	s.Press("w", "end")
-	if got, want := s.M.cursor(frame.ConfigPane), (frame.Item{Kind: frame.Configuration, Node: 1}); got != want {
+	if got, want := s.M.Viewer.Cursor(frame.ConfigPane), (frame.Item{Kind: frame.Configuration, Node: 1}); got != want {
 		t.Errorf("%+v is selected, want %+v", got, want)
 	}
 }

@@ -22,6 +22,7 @@ import (
 	"raftviz/ui/config"
 	"raftviz/ui/lang"
 	"raftviz/ui/screen/screentest"
+	"raftviz/ui/screen/viewer"
 )
 
 func init() {
@@ -51,12 +52,12 @@ func TestANewcomerSeesEachReadyOfTheMainJobWithin55Keys(t *testing.T) {
 				u.watchReadies()
 			}
 
-			v := u.twin.M.view()
+			v := u.twin.M.Viewer.View()
 			lead := v.Node(v.Leader())
 			if !slices.Equal(lead.Config.Voters, []view.NodeID{2, 3, 4}) || v.Node(4).Disk.Snapshot == 0 || !strings.Contains(u.picture, "x=1") {
 				t.Errorf("the job is not done:\n%s", u.picture)
 			}
-			if want := readiesWithWork(&u.twin.M.trace); !slices.Equal(u.seen, want) {
+			if want := readiesWithWork(&u.twin.M.Viewer); !slices.Equal(u.seen, want) {
 				t.Errorf("the user has seen the Readies\n%v, want\n%v", u.seen, want)
 			}
 			golden.RequireEqual(t, fmt.Sprintf("%s%d keys, %d Readies\n", &u.transcript, u.keys, len(u.seen)))
@@ -112,7 +113,7 @@ func unwrapped(s string) string { return withoutBlanks(strings.ReplaceAll(s, "â”
 
 // offers reports whether the bottom line, the border of a dialog or a row of a menu has a key. The caption can offer Z.
 func (u *newcomer) offers(key string) bool {
-	if key == "Z" && strings.Contains(u.twin.M.status.Note, " Z ") {
+	if key == "Z" && strings.Contains(u.twin.M.Status.Current().Note, " Z ") {
 		return true
 	}
 	k := regexp.QuoteMeta(config.Shown([]string{key}))
@@ -132,8 +133,8 @@ func (u *newcomer) press(keys ...string) {
 		if m := u.twin.M; m.overlay != nil {
 			fmt.Fprintf(&u.transcript, "%s ", key)
 		} else {
-			fmt.Fprintf(&u.transcript, "%s  %s\n", key, m.status.Note)
-			u.reads(m.status.Note, "HardState", "Messages")
+			fmt.Fprintf(&u.transcript, "%s  %s\n", key, m.Status.Current().Note)
+			u.reads(m.Status.Current().Note, "HardState", "Messages")
 			u.twin.hides(`â†“\D{1,4}\d`) // no field is only counted
 		}
 	}
@@ -143,7 +144,7 @@ func (u *newcomer) press(keys ...string) {
 func (u *newcomer) reads(texts ...string) {
 	u.T.Helper()
 	for _, text := range texts {
-		if !strings.Contains(unwrapped(u.picture), unwrapped(text)) || u.twin.M.status.Error {
+		if !strings.Contains(unwrapped(u.picture), unwrapped(text)) || u.twin.M.Status.Current().Error {
 			u.T.Errorf("the picture has an error, or lacks %q:\n%s", text, u.picture)
 		}
 	}
@@ -159,7 +160,7 @@ func (u *newcomer) watchReadies() {
 	u.T.Helper()
 	idle := withoutBlanks(u.twin.M.T("The cluster is idle."))
 	for u.press(")"); !strings.Contains(unwrapped(u.picture), idle); u.press(")") {
-		title, caption := readyTitle.FindStringSubmatch(u.picture), u.twin.M.status.Note
+		title, caption := readyTitle.FindStringSubmatch(u.picture), u.twin.M.Status.Current().Note
 		if title == nil {
 			u.T.Fatalf("the picture has no Ready:\n%s", u.picture)
 		}
@@ -172,10 +173,10 @@ func (u *newcomer) watchReadies() {
 }
 
 // readiesWithWork lists the Readies of all steps, but not those of idle heartbeats. It does not use the rule of "next".
-func readiesWithWork(steps *trace) (all []string) {
+func readiesWithWork(steps *viewer.Viewer) (all []string) {
 	isWork := func(m *view.Message) bool { return m.Type != raftpb.MsgHeartbeat && m.Type != raftpb.MsgHeartbeatResp }
-	for i := range steps.len {
-		if s := steps.step(i); s.Kind == view.KindTake {
+	for i := range steps.Len() {
+		if s := steps.Step(i); s.Kind == view.KindTake {
 			rd := s.View.Node(s.Node).Ready
 			if !slices.Equal(rd.Plan, []view.Stage{view.Send, view.Advance}) || rd.Soft != nil || slices.ContainsFunc(rd.Messages, isWork) {
 				all = append(all, fmt.Sprintf("%v #%d", s.Node, rd.Number))

@@ -61,8 +61,8 @@ func TestChoosingANodeForAnActionDoesNotPinTheReady(t *testing.T) {
 	for _, keys := range []string{"tab m r", "m right r", "2 m right r", "tab c", "tab Z", "tab f i"} {
 		s := ledByN1(t, "")
 		s.Press(strings.Fields(keys)...)
-		if !strings.HasSuffix(s.M.status.Line, " 2") {
-			t.Errorf("%s runs %q, want a command for n2", keys, s.M.status.Line)
+		if !strings.HasSuffix(s.M.Status.Current().Line, " 2") {
+			t.Errorf("%s runs %q, want a command for n2", keys, s.M.Status.Current().Line)
 		}
 		s.Press("S", "p", "enter", "enter", " ")
 		s.Shows("of n1 · cause: ", "●··")
@@ -71,7 +71,7 @@ func TestChoosingANodeForAnActionDoesNotPinTheReady(t *testing.T) {
 
 func TestAPinNamesTheKeyThatFreesIt(t *testing.T) {
 	s := ledByN1(t, "")
-	s.M.remap(map[string][]string{"follow-node": {"f1"}})
+	s.M.Keys.remap(map[string][]string{"follow-node": {"f1"}})
 	s.Press("alt+2", "f1")
 	s.Shows("n2 is pinned; f1 follows the node that acts")
 	s.Press("t", "p", "enter", "enter", "S")
@@ -88,8 +88,9 @@ func TestARemovalIsNeverRed(t *testing.T) {
 		s := ledByN1(t, settings)
 		s.Do("run 6", "remove 2")
 		s.Press("alt+2", "0")
-		for end := s.M.view().Tick + 5; s.M.view().Tick < end; s.Press(" ") {
-			for _, s.M.page = range []frame.Page{frame.ReadyPage, frame.SpaceTimePage, frame.EventsPage, frame.InsidePage, frame.ClusterPage} {
+		for end := s.M.Viewer.View().Tick + 5; s.M.Viewer.View().Tick < end; s.Press(" ") {
+			for _, shown := range []frame.Page{frame.ReadyPage, frame.SpaceTimePage, frame.EventsPage, frame.InsidePage, frame.ClusterPage} {
+				s.M.Viewer.SetPage(shown)
 				s.M.draw().Canvas().Restyle(func(style grid.Style) grid.Style {
 					if style&^grid.Highlight == paint.Bad {
 						t.Fatalf("%s: the screen has red text:\n%s", settings, s.M.View())
@@ -107,9 +108,9 @@ func TestTheMenuAsksBeforeItRemovesTheLeader(t *testing.T) {
 	for _, keys := range []string{"m r", "m r enter", "m r r", "m down down down enter enter"} {
 		s := ledByN1(t, "")
 		s.Press("alt+1")
-		before := s.M.at
-		if s.Press(strings.Fields(keys)...); s.M.at != before {
-			t.Errorf("%s has run %q", keys, s.M.status.Line)
+		before := s.M.Viewer.At()
+		if s.Press(strings.Fields(keys)...); s.M.Viewer.At() != before {
+			t.Errorf("%s has run %q", keys, s.M.Status.Current().Line)
 		}
 	}
 	s := ledByN1(t, "")
@@ -123,8 +124,8 @@ func TestTheMenuRemovesEachMemberWithoutSelectingIt(t *testing.T) {
 		"alt+1 m r 1": "remove 1", "alt+1 m r 3": "remove 3", "alt+2 m R 1": "remove 1", "alt+2 m R 3": "remove 3", "alt+2 m r": "remove 2",
 	} {
 		s := ledByN1(t, "")
-		if s.Press(strings.Fields(keys)...); s.M.status.Line != want {
-			t.Errorf("%s runs %q, want %q", keys, s.M.status.Line, want)
+		if s.Press(strings.Fields(keys)...); s.M.Status.Current().Line != want {
+			t.Errorf("%s runs %q, want %q", keys, s.M.Status.Current().Line, want)
 		}
 	}
 	s := ledByN1(t, "")

@@ -121,7 +121,7 @@ func (me *Menu) key(m *Model, k tea.KeyMsg) {
 	if me.selectNumber(items, say.Narrow(k.String())) {
 		return
 	}
-	switch m.actionIn(inMenu, k) {
+	switch m.Keys.actionIn(inMenu, k) {
 	case keyaction.MenuDown:
 		me.move(items, 1)
 	case keyaction.MenuUp:
@@ -164,8 +164,8 @@ func (me *Menu) otherKey(m *Model, k tea.KeyMsg) {
 		me.chooseNow(m, shown)
 	case hidden >= 0:
 		m.overlay = nil // it would cover the reason
-		m.ShowError(m.mode.WhyForbidden(m, all[hidden].Line))
-	case me.OpenedBy != nil && m.actionIn(onLesson, k) == me.OpenedBy:
+		m.Status.ShowError(m.mode.WhyForbidden(m, all[hidden].Line))
+	case me.OpenedBy != nil && m.Keys.actionIn(onLesson, k) == me.OpenedBy:
 		m.overlay = nil
 	}
 }
@@ -213,12 +213,12 @@ func (me *Menu) chooseNow(m *Model, i int) {
 	it := me.shownItems(m)[i]
 	if why := m.mode.WhyForbidden(m, it.Line); why != "" && it.disabled == "" {
 		m.overlay = nil // it would cover the reason
-		m.ShowError(why)
+		m.Status.ShowError(why)
 		return
 	}
 	it = withArguments(m, it)
 	if it.disabled != "" {
-		me.refused = m.joined(it.disabled, it.remedy)
+		me.refused = m.Status.Join(it.disabled, it.remedy)
 		return
 	}
 	m.overlay = nil
@@ -251,9 +251,9 @@ func (me *Menu) wheel(m *Model, by int) {
 func (me *Menu) show(m *Model, f *frame.Frame) {
 	items := me.shownItems(m)
 	at := me.selected(items)
-	d := &frame.Dialog{Title: me.Title, Chosen: at, Note: items[at].About, Keys: m.placeHints(inMenu)}
+	d := &frame.Dialog{Title: me.Title, Chosen: at, Note: items[at].About, Keys: m.Keys.placeHints(inMenu)}
 	if me.aboutNode {
-		d.Keys = append(d.Keys, frame.Hint{Key: m.KeyOf(keyaction.MenuPreviousNode) + " " + m.KeyOf(keyaction.MenuNextNode), Does: m.Within("key", "other node"), Action: keyaction.MenuNextNode.Name()})
+		d.Keys = append(d.Keys, frame.Hint{Key: m.Keys.Of(keyaction.MenuPreviousNode) + " " + m.Keys.Of(keyaction.MenuNextNode), Does: m.Within("key", "other node"), Action: keyaction.MenuNextNode.Name()})
 	}
 	for _, it := range items {
 		line := it.Line
@@ -273,7 +273,7 @@ func (me *Menu) show(m *Model, f *frame.Frame) {
 		d.Note, d.Warns = warning, true
 	}
 	if items[at].runsFirst {
-		d.Note = m.joined(items[at].disabled, items[at].remedy)
+		d.Note = m.Status.Join(items[at].disabled, items[at].remedy)
 	}
 	if me.refused != "" {
 		d.Note, d.Warns = me.refused, true

@@ -75,7 +75,7 @@ func withEndings(m *Model, it Item) Item {
 
 // findFreeLetters returns the keys for the endings of an item. No word that the user may type instead begins with one of them.
 func findFreeLetters(m *Model, it Item) string {
-	words := slices.Concat(it.endings, command.Complete(it.Line, m.view()))
+	words := slices.Concat(it.endings, command.Complete(it.Line, m.Viewer.View()))
 	return strings.Map(func(letter rune) rune {
 		if slices.ContainsFunc(words, func(word string) bool { return strings.HasPrefix(word, string(letter)) }) {
 			return -1
@@ -103,8 +103,8 @@ func groupMenu(m *Model, title string, line groupLine, chosen []string) Item {
 		groupMenu(m, title, line, chosen).Act(m)
 		m.overlay.(*Menu).At = at
 	}
-	for i, n := range m.view().Nodes {
-		word := m.view().Word(n.ID)
+	for i, n := range m.Viewer.View().Nodes {
+		word := m.Viewer.View().Word(n.ID)
 		sign, next := "○ ", append(slices.Clone(chosen), word)
 		if slices.Contains(chosen, word) {
 			sign, next = "✓ ", slices.DeleteFunc(next, func(w string) bool { return w == word })
@@ -139,7 +139,7 @@ func choices(words []string) (first []string) {
 // knownKeys returns the keys for requests: those that the mode suggests, those that were written last, and x and y.
 func knownKeys(m *Model) []string {
 	keys := m.mode.Suggestions(m, "KEY")
-	for _, n := range m.view().Nodes {
+	for _, n := range m.Viewer.View().Nodes {
 		if last, ok := n.KV.Last(); ok {
 			keys = append(keys, last.Key)
 		}
@@ -155,38 +155,38 @@ func putMenu(m *Model, via string) Item {
 			items = append(items, Item{Does: key + "=" + value, Line: "put " + key + " " + value + via})
 		}
 	}
-	return submenu(m, m.tapLabel(keyaction.Put), append(items, typedItem(m, "put "))...)
+	return submenu(m, m.Keys.tapLabel(keyaction.Put), append(items, typedItem(m, "put "))...)
 }
 
 // readMenu offers both kinds of reads from a node.
 func readMenu(m *Model, id view.NodeID) Item {
 	var items []Item
-	via := " via " + m.view().Word(id)
+	via := " via " + m.Viewer.View().Word(id)
 	for _, key := range knownKeys(m) {
 		get := Item{Does: m.F("%s from its own store", key), Line: "get " + key + via}
 		read := Item{Does: m.F("%s with ReadIndex", key), Line: "read " + key + via}
 		offersRead := true
-		if program := m.trace.lab.Program(); program != nil { // only the request is known, and not how the program answers it
+		if program := m.Viewer.Lab().Program(); program != nil { // only the request is known, and not how the program answers it
 			forms := program.Requests()
 			get.Does, read.Does = forms.Get.Fill(key, "").String(), forms.Read.Fill(key, "").String()
 			offersRead = forms.Read.Exists() && forms.Read != forms.Get
 		} else {
-			read = m.unlessObstacle(offer.Read(m.view(), id), read)
+			read = m.unlessObstacle(offer.Read(m.Viewer.View(), id), read)
 		}
 		items = append(items, get)
 		if offersRead {
 			items = append(items, read)
 		}
 	}
-	return submenu(m, m.tapLabel(keyaction.Get), append(items, typedItem(m, "get "))...)
+	return submenu(m, m.Keys.tapLabel(keyaction.Get), append(items, typedItem(m, "get "))...)
 }
 
 // openReads opens the menu of the reads from the selected node, unless a task forbids both kinds.
 func openReads(m *Model) {
-	if menu := readMenu(m, m.selected); menu.disabled == "" {
+	if menu := readMenu(m, m.Viewer.Selected()); menu.disabled == "" {
 		menu.Act(m)
 	} else {
-		m.ShowError(m.mode.WhyForbidden(m, "get "))
+		m.Status.ShowError(m.mode.WhyForbidden(m, "get "))
 	}
 }
 

@@ -40,9 +40,9 @@ func openBreakpoints(m *Model) {
 // setBreakpointItems lists the breakpoints that are set, with the values of the watches.
 func setBreakpointItems(m *Model) (items []Item) {
 	const maxColumns = 52
-	for _, b := range m.state.Breakpoints {
-		text := say.OneLine(m.Say(b.At(m.trace.step(m.at))))
-		it := Item{Does: frame.BreakSign + " " + frame.BreakLabel(m.content(), b, maxColumns), Line: fmt.Sprint("clear ", b.Number)}
+	for _, b := range m.Viewer.State().Breakpoints {
+		text := say.OneLine(m.Say(b.At(m.Viewer.Step(m.Viewer.At()))))
+		it := Item{Does: frame.BreakSign + " " + frame.BreakLabel(m.content(&m.Viewer), b, maxColumns), Line: fmt.Sprint("clear ", b.Number)}
 		if grid.Width(text) > maxColumns {
 			it.About = text
 		}
@@ -65,7 +65,7 @@ func runToStopItems(m *Model) []Item {
 func offerStops(m *Model) []Item {
 	f := m.Frame()
 	stop, id := selectedStop(m, f)
-	if m.cursor(m.pane()).Kind == frame.Variable { // it has a watch instead
+	if m.Viewer.Cursor(m.Viewer.Pane()).Kind == frame.Variable { // it has a watch instead
 		return nil
 	}
 	if stop == "" {
@@ -117,7 +117,7 @@ func outlineWithMessages(n *view.Node) *view.Ready {
 
 // selectedStop returns the stop for the selected item, "" for none, and its node.
 func selectedStop(m *Model, f *frame.Frame) (stop string, id view.NodeID) {
-	item := cmp.Or(m.cursor(m.pane()), m.itemOfWalk())
+	item := cmp.Or(m.Viewer.Cursor(m.Viewer.Pane()), m.itemOfWalk())
 	id = cmp.Or(item.Node, f.ReadyNode())
 	switch item.Kind {
 	case frame.ReadyField:
@@ -138,13 +138,13 @@ func selectedStop(m *Model, f *frame.Frame) (stop string, id view.NodeID) {
 			stop = "refused " + stop
 		}
 	}
-	return session.NearestStop(m.trace.lab, m.at, stop), id
+	return session.NearestStop(m.Viewer.Lab(), m.Viewer.At(), stop), id
 }
 
 func nodeChoices(m *Model, stop string, id view.NodeID) []Item {
 	return []Item{
 		{Key: "1", Does: m.T("on any node"), Line: "breakpoint " + stop},
-		{Key: "2", Does: m.F("only on %v", id), Line: "breakpoint " + stop + " on " + m.view().Word(id)},
+		{Key: "2", Does: m.F("only on %v", id), Line: "breakpoint " + stop + " on " + m.Viewer.View().Word(id)},
 	}
 }
 
@@ -165,7 +165,7 @@ func generalStopItems(m *Model) []Item {
 		{Key: "o", Does: m.T("type a condition, as leader != 0"), Line: "breakpoint ", Complete: true},
 		{Key: "w", Does: m.T("pause when a value changes"), Line: "watch ", Complete: true, Act: openWatches},
 	}
-	if len(m.state.Breakpoints) == 0 {
+	if len(m.Viewer.State().Breakpoints) == 0 {
 		items = append(items, runToStopItems(m)...)
 	}
 	return append(items,
@@ -178,8 +178,8 @@ func openNamedStops(m *Model) {
 	refusals := say.Each(command.Complete("breakpoint refused ", nil), func(request string) string { return "refused " + request })
 	var items []Item
 	for _, stop := range append(refusals, command.Complete("breakpoint ", nil)...) {
-		if session.NearestStop(m.trace.lab, m.at, stop) == stop {
-			items = append(items, chooseNodeItem(m, stop, m.selected))
+		if session.NearestStop(m.Viewer.Lab(), m.Viewer.At(), stop) == stop {
+			items = append(items, chooseNodeItem(m, stop, m.Viewer.Selected()))
 		}
 	}
 	m.OpenMenu(Menu{Title: m.T("pause at a message, field or stage"), Items: func(*Model) []Item { return items }})
@@ -188,23 +188,23 @@ func openNamedStops(m *Model) {
 // wayToBreakpoint names the keys that run to the breakpoint that a command has set, or that set the one that it has lacked.
 // It returns "" after other commands.
 func (m *Model) wayToBreakpoint(out Outcome) string {
-	if runsToStop := out.Line == runForward || out.Line == runBack; runsToStop && len(m.state.Breakpoints) == 0 && !m.playing() {
-		return m.F("%s e pauses at the next election", m.KeyOf(keyaction.Breakpoint))
+	if runsToStop := out.Line == runForward || out.Line == runBack; runsToStop && len(m.Viewer.State().Breakpoints) == 0 && !m.Viewer.Playing() {
+		return m.F("%s e pauses at the next election", m.Keys.Of(keyaction.Breakpoint))
 	}
-	if !out.addedBreakpoint || out.addedBranch || m.playing() || m.appearance.touch {
+	if !out.addedBreakpoint || out.addedBranch || m.Viewer.Playing() || m.appearance.touch {
 		return ""
 	}
-	switch p := m.state.Breakpoints[len(m.state.Breakpoints)-1].Point; {
+	switch p := m.Viewer.State().Breakpoints[len(m.Viewer.State().Breakpoints)-1].Point; {
 	case p == nil:
-	case p.Node() != 0 && m.view().Node(p.Node()) == nil:
+	case p.Node() != 0 && m.Viewer.View().Node(p.Node()) == nil:
 		return m.F("there is no %v", p.Node())
-	case p.String() == refusedAppend && m.row(keyaction.Members).isInBottomLine(m) && m.Allows(keyaction.Members.Name()):
-		return m.F("%s f runs to it; to cause one, first add a member with %s", m.KeyOf(keyaction.Breakpoint), m.KeyOf(keyaction.Members))
+	case p.String() == refusedAppend && m.Keys.row(keyaction.Members).isInBottomLine(m) && m.Allows(keyaction.Members.Name()):
+		return m.F("%s f runs to it; to cause one, first add a member with %s", m.Keys.Of(keyaction.Breakpoint), m.Keys.Of(keyaction.Members))
 	}
-	return m.F("%s f runs to it", m.KeyOf(keyaction.Breakpoint))
+	return m.F("%s f runs to it", m.Keys.Of(keyaction.Breakpoint))
 }
 
 // offersBreak reports whether the bottom line names the key of the menu.
 func offersBreak(m *Model) bool {
-	return m.page == frame.ReadyPage && paused(m) && !m.hasLesson() && whyNoReadies(m) == ""
+	return m.Viewer.Page() == frame.ReadyPage && paused(m) && !m.hasLesson() && whyNoReadies(m) == ""
 }

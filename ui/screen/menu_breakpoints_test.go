@@ -45,7 +45,8 @@ func TestTheMenuOffersTheSelectedItem(t *testing.T) {
 		s.Press(key)
 		for _, area := range s.M.drawn().HitAreas {
 			if slices.Contains([]frame.Kind{frame.ReadyField, frame.Code, frame.Message, frame.Entry}, area.Item.Kind) {
-				s.M.focus[s.M.page], s.M.cursors[area.Pane] = area.Pane, area.Item
+				s.M.Viewer.Focus(area.Pane)
+				s.M.Viewer.Select(area.Pane, area.Item)
 				offered += offerStops(s.M)[2].Line + "\n"
 			}
 		}
@@ -83,7 +84,7 @@ func TestALineStopsWhenTheCodePaneMarksIt(t *testing.T) {
 	}
 	lines := []nodecode.Line{sites.Tick, sites.Take, sites.AnswerReads, sites.Config, sites.Step, sites.Propose, sites.ReadIndex, sites.ProposeChange, sites.ApplyConfChange}
 	for _, l := range append(lines, sites.Stages[view.SaveSnapshot:view.StartNode]...) {
-		if place := fmt.Sprintf("%s:%d", l.File(), l.Number()); session.NearestStop(s.M.trace.lab, s.M.at, place) != place {
+		if place := fmt.Sprintf("%s:%d", l.File(), l.Number()); session.NearestStop(s.M.Viewer.Lab(), s.M.Viewer.At(), place) != place {
 			t.Errorf("no breakpoint can be set at %s", place)
 		}
 	}

@@ -29,16 +29,16 @@ const ruleKeys = "abcdefghilmnoprstuv123456789"
 func ruleItems(m *Model, id view.NodeID) []Item {
 	var items []Item
 	for i, r := range rule.Every.Rules() {
-		if !r.Applies(m.state.Settings.Async) || m.trace.lab.Live() != nil && rule.Algorithm.Has(r) {
+		if !r.Applies(m.Viewer.State().Settings.Async) || m.Viewer.Lab().Live() != nil && rule.Algorithm.Has(r) {
 			continue
 		}
 		obeys := func(n *view.Node) bool { return (id == 0 || n.ID == id) && !n.Broken.Has(r) }
 		line := "obey " + r.String()
-		if slices.ContainsFunc(m.view().Nodes, obeys) {
+		if slices.ContainsFunc(m.Viewer.View().Nodes, obeys) {
 			line = "violate " + r.String()
 		}
 		if id != 0 {
-			line += " on " + m.view().Word(id)
+			line += " on " + m.Viewer.View().Word(id)
 		}
 		items = append(items, Item{Key: ruleKeys[i : i+1], Does: r.String(), Line: line, About: m.Say(r.Summary())})
 	}
@@ -48,7 +48,7 @@ func ruleItems(m *Model, id view.NodeID) []Item {
 // openBranches opens the menu of the branches. The one that was forked last, but not the current one, is selected.
 func openBranches(m *Model) {
 	other := 0
-	for i, b := range m.state.Branches {
+	for i, b := range m.Viewer.State().Branches {
 		if !b.Current {
 			other = i
 		}
@@ -58,7 +58,7 @@ func openBranches(m *Model) {
 
 func branchItems(m *Model) []Item {
 	var items []Item
-	for i, b := range m.state.Branches {
+	for i, b := range m.Viewer.State().Branches {
 		it := Item{Does: m.F("%s, newest step %d", b.Name, b.Newest), Line: "branch " + b.Name}
 		if i < 9 {
 			it.Key = fmt.Sprint(i + 1)
@@ -95,7 +95,7 @@ func freshItems(m *Model, s setting.Settings) []Item {
 		// A command leaves out the default seed, so the user can add another one at its end.
 		{Key: "o", Does: m.T("with another seed"), Line: with(func(o *setting.Settings) { o.Seed = setting.Defaults().Seed }) + " seed=", Complete: true},
 	}
-	if !m.runsProgram() { // a program has its own raft.Config
+	if !m.Viewer.RunsProgram() { // a program has its own raft.Config
 		items = append(items, Item{Key: "v", Does: vote, Line: with(func(o *setting.Settings) {
 			o.PreVote = !(s.PreVote && s.CheckQuorum)
 			setCheckQuorum(o, o.PreVote)

@@ -19,16 +19,16 @@ type nodeObstacle func(*view.View, view.NodeID) offer.Obstacle
 // node to which it applies, a running one if there is one. The leader is usually selected, so its removal needs a second choice.
 func memberItems(m *Model) []Item {
 	items := listChanges(m, func(obstacle nodeObstacle) view.NodeID {
-		v := m.view()
+		v := m.Viewer.View()
 		applies := func(n *view.Node) bool { return obstacle(v, n.ID).Remedy != offer.OtherNode }
 		running := v.Where(func(n *view.Node) bool { return n.Up && applies(n) })
-		if fitting := append(running, v.Where(applies)...); len(fitting) > 0 && !applies(m.node()) {
+		if fitting := append(running, v.Where(applies)...); len(fitting) > 0 && !applies(m.Viewer.Node()) {
 			return fitting[0]
 		}
-		return m.selected
+		return m.Viewer.Selected()
 	})
 	at := slices.IndexFunc(items, func(it Item) bool { return it.Key == removeKey })
-	if v := m.view(); items[at].Line == "remove "+v.Word(v.Leader()) {
+	if v := m.Viewer.View(); items[at].Line == "remove "+v.Word(v.Leader()) {
 		items[at].Line, items[at].Complete, items[at].Act = "remove ", true, askWhomToRemove
 	}
 	other := Item{Key: "R", Does: m.T("remove another node"), Line: "remove ", Complete: true, Act: askWhomToRemove}
@@ -41,7 +41,7 @@ const removeKey = "r"
 // askWhomToRemove opens the list of the members. The key of each one is its ID.
 func askWhomToRemove(m *Model) {
 	m.AskBeforeLoss(m.T("remove which node?"), func(m *Model) []Item {
-		v := m.view()
+		v := m.Viewer.View()
 		members := v.Where(func(n *view.Node) bool { return offer.Remove(v, n.ID).Remedy != offer.OtherNode })
 		return say.Each(members, func(id view.NodeID) Item {
 			it := removalOf(m, id)
@@ -53,7 +53,7 @@ func askWhomToRemove(m *Model) {
 
 // removalOf returns the item that removes a node.
 func removalOf(m *Model, id view.NodeID) Item {
-	v := m.view()
+	v := m.Viewer.View()
 	it := Item{Key: removeKey, Does: m.F("remove %v", id), Line: "remove " + v.Word(id), onNode: true}
 	if id == v.Leader() {
 		it.Does = m.F("remove the leader %v", id)
@@ -68,7 +68,7 @@ func changesOf(m *Model, id view.NodeID) []Item {
 
 // listChanges returns the items. They add a node with the lowest ID that was never used, or change the node that choose returns.
 func listChanges(m *Model, choose func(nodeObstacle) view.NodeID) []Item {
-	v := m.view()
+	v := m.Viewer.View()
 	change, free, unused := offer.Change(v), view.NodeID(view.MaxNodes), v.Unused()
 	if len(unused) > 0 {
 		free = unused[0]
@@ -95,7 +95,7 @@ func listChanges(m *Model, choose func(nodeObstacle) view.NodeID) []Item {
 
 // warnIfFits is warnOrDisable for a request that reaches raft only if it fits the leader's configuration.
 func (m *Model) warnIfFits(fits func(*view.Config) bool, o offer.Obstacle, it Item) Item {
-	if leader := m.view().Node(m.view().Leader()); leader == nil || !fits(leader.Config) {
+	if leader := m.Viewer.View().Node(m.Viewer.View().Leader()); leader == nil || !fits(leader.Config) {
 		return m.unlessObstacle(o, it)
 	}
 	return m.warnOrDisable(o, it)
@@ -104,13 +104,13 @@ func (m *Model) warnIfFits(fits func(*view.Config) bool, o offer.Obstacle, it It
 // warnOrDisable is unlessObstacle for a change. If raft would turn it into a no-op entry, the user can try that.
 func (m *Model) warnOrDisable(o offer.Obstacle, it Item) Item {
 	isAboutItem := o.Remedy == offer.OtherNode || o.Remedy == offer.NoRemedy
-	if !o.Exists() || isAboutItem || !offer.ReplacesChange(m.view()) {
+	if !o.Exists() || isAboutItem || !offer.ReplacesChange(m.Viewer.View()) {
 		return m.unlessObstacle(o, it)
 	}
 	warned := it
 	warned.warning = m.F("%s, so raft will turn a change into a no-op entry", m.Say(o.Why))
 	if !m.canRunFirst(o) {
-		warned.warning = m.joined(warned.warning, m.remedyFromDialog(o, keyaction.MenuClose))
+		warned.warning = m.Status.Join(warned.warning, m.remedyFromDialog(o, keyaction.MenuClose))
 		return warned
 	}
 	asks := it
@@ -121,7 +121,7 @@ func (m *Model) warnOrDisable(o offer.Obstacle, it Item) Item {
 // askWhetherToWait lets the user make a change after the pending one, or at once.
 func (m *Model) askWhetherToWait(change, warned Item) {
 	later := &Menu{Title: change.Does, Items: func(m *Model) []Item { // the first change can bring a new obstacle
-		return []Item{m.unlessObstacle(offer.Change(m.view()), change)}
+		return []Item{m.unlessObstacle(offer.Change(m.Viewer.View()), change)}
 	}}
 	wait := Item{Key: "w", Does: m.T("wait, and then propose it"), Act: later.chooseAfterRun}
 	wait.About = m.T("raft takes one change at a time, so the cluster runs first")

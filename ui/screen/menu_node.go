@@ -21,13 +21,13 @@ func openNodeMenu(title say.Word, items func(m *Model) []Item) Action {
 // moveNode selects the next node for the items, or the previous one if by is -1.
 func (me *Menu) moveNode(m *Model, by int) {
 	if me.aboutNode {
-		m.selectByHand(m.neighbour(by))
-		m.ShowNote(m.F("%v selected", m.selected)) // an older note can name another node
+		m.Viewer.SelectByHand(neighbour(&m.Viewer, by))
+		m.Status.ShowNote(m.F("%v selected", m.Viewer.Selected())) // an older note can name another node
 	}
 }
 
 // faultItems returns the faults of the selected node, of the network, and of single messages, under headings.
-func faultItems(m *Model) []Item { return groupedFaultsOf(m, m.selected) }
+func faultItems(m *Model) []Item { return groupedFaultsOf(m, m.Viewer.Selected()) }
 
 // messageFaultKey chooses the faults of single messages.
 const messageFaultKey = "o"
@@ -40,10 +40,10 @@ func faultsOf(m *Model, id view.NodeID) []Item {
 func groupedFaultsOf(m *Model, id view.NodeID) []Item {
 	ofMessage := Item{Key: messageFaultKey, Does: m.T("drop or delay one message"), Line: "drop ", Complete: true, disabled: whyNoMessage(m)}
 	ofMessage.Act = func(m *Model) { messagesMenu(m).Act(m) }
-	n, l := m.view().Node(id), m.view().Links
-	peers, cut := linkEndings(m.view(), id)
-	stages, writing := crashStages(m.state.Settings), say.Each(cluster.WritingStages(), view.Stage.String)
-	word, stalled := m.view().Word(id), offer.Node(m.view(), id)
+	n, l := m.Viewer.View().Node(id), m.Viewer.View().Links
+	peers, cut := linkEndings(m.Viewer.View(), id)
+	stages, writing := crashStages(m.Viewer.State().Settings), say.Each(cluster.WritingStages(), view.Stage.String)
+	word, stalled := m.Viewer.View().Word(id), offer.Node(m.Viewer.View(), id)
 	up, down := Unless(n == nil || !n.Up && !n.Starting(), m.T("it is up")), Unless(n != nil && n.Up, m.T("it is down"))
 	if n != nil && n.Remote {
 		up = m.T("it runs in another process")
@@ -67,7 +67,7 @@ func groupedFaultsOf(m *Model, id view.NodeID) []Item {
 		ofMessage,
 		{Does: m.Within("faults", "time"), IsHeading: true},
 		m.unlessObstacle(stalled, Item{Key: "z", Does: m.F("stall %v for some ticks", id), Line: "stall " + word + " ", Complete: true, endings: tickCounts, disabled: down, onNode: true}),
-		m.unlessObstacle(stalled, Item{Key: "t", Does: m.F("set %v's election timeout", id), Line: "timeout " + word + " ", Complete: true, endings: timeouts(m.state.Settings), disabled: down, onNode: true}),
+		m.unlessObstacle(stalled, Item{Key: "t", Does: m.F("set %v's election timeout", id), Line: "timeout " + word + " ", Complete: true, endings: timeouts(m.Viewer.State().Settings), disabled: down, onNode: true}),
 		{Key: "C", Does: m.F("make %v's clock slow or fast", id), Line: "clock " + word + " ", Complete: true, endings: clockSpeeds, disabled: realTime, onNode: true},
 		{Does: m.Within("faults", "process and disk"), IsHeading: true},
 		{Key: "a", Does: m.F("crash %v before a stage", id), Line: "crash " + word + " at ", Complete: true, endings: stages, disabled: down, onNode: true},

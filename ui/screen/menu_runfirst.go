@@ -19,13 +19,13 @@ const maxElections = 20
 // ticksToWait returns the limit for the "until" of a key.
 func ticksToWait(m *Model) int {
 	const maxTicks = 100_000
-	return min(maxElections*m.state.Settings.Election, maxTicks)
+	return min(maxElections*m.Viewer.State().Settings.Election, maxTicks)
 }
 
 // untilLeaderIsReady returns the command that runs until a leader accepts puts and membership changes.
 func untilLeaderIsReady(m *Model) string {
 	applied := "applied"
-	if m.runsProgram() { // its own index is unknown
+	if m.Viewer.RunsProgram() { // its own index is unknown
 		applied = "raftApplied"
 	}
 	return fmt.Sprintf("until leader != 0 && node(leader).transferee == 0 && node(leader).%s >= node(leader).pendingConfIndex within %d",
@@ -46,11 +46,11 @@ func (m *Model) canRunFirst(o offer.Obstacle) bool {
 
 // runFirst runs the cluster until a leader is ready, and then makes a request. The selected node and the size of the steps stay.
 func (m *Model) runFirst(request Action) {
-	selected, byTicks, before := m.selected, m.byTicks, m.at
+	selected, byTicks, before := m.Viewer.Selected(), m.Viewer.ByTicks(), m.Viewer.At()
 	m.Begin(untilLeaderIsReady(m), func(out Outcome) {
 		switch {
 		case errors.As(out.Err, new(*command.Unmet)):
-			m.ShowError(m.F("no leader is ready by tick %d; %s and then why leader explains it", m.view().Tick, m.KeyOf(keyaction.Command)))
+			m.Status.ShowError(m.F("no leader is ready by tick %d; %s and then why leader explains it", m.Viewer.View().Tick, m.Keys.Of(keyaction.Command)))
 		case out.Err != nil:
 			m.failBeforeRequest(out)
 		default:
@@ -59,10 +59,10 @@ func (m *Model) runFirst(request Action) {
 					m.failBeforeRequest(out)
 					return
 				}
-				m.selected, m.byTicks = selected, byTicks
-				m.prelude = describeRun(m, before)
-				m.explain(m.prelude)
-				m.continuesKey = m.at != before
+				m.Viewer.MoveFrame(selected)
+				m.Viewer.ShowTicks(byTicks)
+				m.Status.ShowPrelude(describeRun(m, before))
+				m.continuesKey = m.Viewer.At() != before
 				request(m)
 				m.continuesKey = false
 			}, session.UntilFlood, session.Continued)
@@ -72,20 +72,20 @@ func (m *Model) runFirst(request Action) {
 
 // describeRun says why the screen has gone from the step `before` to the shown one.
 func describeRun(m *Model, before int) string {
-	way := m.Say(m.situation().Distance(before))
+	way := m.Say(m.Viewer.Situation().Distance(before))
 	if way == "" {
-		way = m.steps(m.at - before)
+		way = m.Status.Steps(m.Viewer.At() - before)
 	}
-	if m.summary.Count(moment.Elected, before+1, m.at+1) == 0 {
+	if m.Viewer.Summary().Count(moment.Elected, before+1, m.Viewer.At()+1) == 0 {
 		return m.F("First, %s ran until the leader was ready.", way)
 	}
-	return m.F("First, %s ran, in which %v was elected.", way, m.view().Leader())
+	return m.F("First, %s ran, in which %v was elected.", way, m.Viewer.View().Leader())
 }
 
 // failBeforeRequest shows what has ended the run for a leader, such as a breakpoint.
 func (m *Model) failBeforeRequest(out Outcome) {
 	m.Fail(out, 0)
-	m.status.Note = m.joined(m.T("your request was not sent"), m.status.Note)
+	m.Status.Prepend(m.T("your request was not sent"))
 }
 
 // chooseAfterRun runs the cluster, and then chooses the selected item of the menu. If that is still disabled, the menu says why.

@@ -30,9 +30,9 @@ type snapshotPlan struct {
 
 // planSnapshot returns the plan for the shown step, nil if no follower can be missing.
 func planSnapshot(m *Model) *snapshotPlan {
-	v := m.view()
+	v := m.Viewer.View()
 	leader := v.Node(v.Leader())
-	follower := chooseSpareFollower(v, leader, m.selected)
+	follower := chooseSpareFollower(v, leader, m.Viewer.Selected())
 	if follower == nil {
 		return nil
 	}
@@ -48,7 +48,7 @@ func planSnapshot(m *Model) *snapshotPlan {
 		fmt.Sprintf("until node(leader).raftApplied >= node(leader).last within %d", within),
 		fmt.Sprintf("compact %s %d", v.Word(leader.ID), p.index),
 	}
-	if m.runsExample() {
+	if m.Viewer.RunsExample() {
 		compacting = fillLines(m, "leader", p.index)
 	}
 	p.lines = append(append(p.lines, compacting...),
@@ -90,19 +90,19 @@ func chooseSpareFollower(v *view.View, leader *view.Node, selected view.NodeID) 
 // needSnapshotItem returns the item. Its line is the one command without which the plan cannot work.
 func needSnapshotItem(m *Model) Item {
 	it := Item{Key: needSnapshotKey, Does: m.T("make a follower need a snapshot"), Line: "compact ", Complete: true, Act: sendSnapshot}
-	if m.runsExample() {
+	if m.Viewer.RunsExample() {
 		it.Line = "fill "
 	}
 	it = it.disabledBy(Unless(!m.mode.Traits().realTime, m.T("this works only in the lab")))
-	it = m.unlessObstacle(offer.Put(m.view()), it)
+	it = m.unlessObstacle(offer.Put(m.Viewer.View()), it)
 	p := planSnapshot(m)
 	switch {
 	case it.disabled != "":
 	case p == nil:
-		it.disabled, it.remedy = m.T("no follower can be missing"), m.F("after %s, %s", m.KeyOf(keyaction.MenuClose), howToSpareFollower(m))
+		it.disabled, it.remedy = m.T("no follower can be missing"), m.F("after %s, %s", m.Keys.Of(keyaction.MenuClose), howToSpareFollower(m))
 	default:
 		it.About = m.F("%v misses a put, %v compacts its log, and %v restarts", p.follower, p.leader, p.follower)
-		if m.runsExample() {
+		if m.Viewer.RunsExample() {
 			it.About = m.F("%v misses many entries, %v compacts its log, and %v restarts", p.follower, p.leader, p.follower)
 		}
 		for _, line := range p.lines {
@@ -114,24 +114,24 @@ func needSnapshotItem(m *Model) Item {
 
 // howToSpareFollower names the key that gives the leader more followers than it needs.
 func howToSpareFollower(m *Model) string {
-	switch down, _ := m.nodeToRestart(); {
-	case m.view().Links.IsDisturbed():
-		return m.F("%s and then h heals the network", m.KeyOf(keyaction.Faults))
+	switch down, _ := nodeToRestart(&m.Viewer); {
+	case m.Viewer.View().Links.IsDisturbed():
+		return m.F("%s and then h heals the network", m.Keys.Of(keyaction.Faults))
 	case down != 0:
 		return m.howToRestart()
 	}
-	return m.F("%s adds a node", m.KeyOf(keyaction.Members))
+	return m.F("%s adds a node", m.Keys.Of(keyaction.Members))
 }
 
 // sendSnapshot runs the plan. One undo takes back all its commands.
 func sendSnapshot(m *Model) {
-	if m.Refuse(WhyBusy(m)) {
+	if m.Status.Refuse(WhyBusy(m)) {
 		return
 	}
 	m.Pause()
 	p := planSnapshot(m)
 	if p == nil { // the cluster has played on behind the menu of a touch screen
-		m.ShowError(m.T("no follower can be missing"))
+		m.Status.ShowError(m.T("no follower can be missing"))
 		return
 	}
 	runPlan(m, p.lines, p.showNeed)
@@ -143,11 +143,11 @@ func runPlan(m *Model, lines []string, show Action, options ...session.Option) {
 		switch left := lines[1:]; {
 		case out.Err != nil || m.problemOf(out) != "":
 			m.report(out, 0)
-			m.status.Note = m.joined(m.status.Note, Unless(len(left) == 0, m.F("the rest of the scenario is cancelled; %s takes it all back", m.KeyOf(keyaction.Undo))))
+			m.Status.Append(Unless(len(left) == 0, m.F("the rest of the scenario is cancelled; %s takes it all back", m.Keys.Of(keyaction.Undo))))
 		case len(left) > 0:
 			runPlan(m, left, show, session.Continued)
 		case out.Made() == 0: // another snapshot is still in flight
-			m.tell(m.at)
+			m.tell(m.Viewer.At())
 		default:
 			show(m)
 		}
@@ -157,20 +157,20 @@ func runPlan(m *Model, lines []string, show Action, options ...session.Option) {
 // showNeed selects the node that has sent the snapshot, and says why. The follower's log still lacks the entry.
 func (p *snapshotPlan) showNeed(m *Model) {
 	isForFollower := func(msg view.InFlight) bool { return msg.Type == raftpb.MsgSnap && msg.To == p.follower }
-	if !slices.ContainsFunc(m.view().Messages, isForFollower) { // another node needs a snapshot too, and gets it first
-		m.tell(m.at)
+	if !slices.ContainsFunc(m.Viewer.View().Messages, isForFollower) { // another node needs a snapshot too, and gets it first
+		m.tell(m.Viewer.At())
 		return
 	}
-	m.ShowTicks(false)
-	m.PinNode(0)
-	m.ClearStatus()
+	m.Viewer.ShowTicks(false)
+	m.Viewer.PinNode(0)
+	m.Status.Clear()
 	lack := m.F("%v was down and lacks entry %d (missed=1).", p.follower, p.index)
-	if m.runsExample() { // its plan has no such put
+	if m.Viewer.RunsExample() { // its plan has no such put
 		lack = m.F("%v was down and lacks entry %d.", p.follower, p.index)
 	}
-	m.explain(subject.Sentences(lack,
-		m.F("%v has compacted it, so it sends a snapshot.", m.selected),
-		m.F("Press %s for the next Ready, or %s to undo all this.", m.KeyOf(keyaction.NextReady), m.KeyOf(keyaction.Undo))))
+	m.Status.Explain(subject.Sentences(lack,
+		m.F("%v has compacted it, so it sends a snapshot.", m.Viewer.Selected()),
+		m.F("Press %s for the next Ready, or %s to undo all this.", m.Keys.Of(keyaction.NextReady), m.Keys.Of(keyaction.Undo))))
 }
 
 // offersSnapshot reports whether a caption may propose the item.
@@ -182,9 +182,9 @@ func offersSnapshot(m *Model) bool {
 // adviseAfterOwnSnapshot offers the item if the user has taken a snapshot, and no node has applied one since. It returns ""
 // otherwise.
 func adviseAfterOwnSnapshot(m *Model) string {
-	last, exists := m.summary.Last(moment.Snapshotted, m.at)
-	if !exists || m.trace.step(last).Kind != view.KindControl || !offersSnapshot(m) {
+	last, exists := m.Viewer.Summary().Last(moment.Snapshotted, m.Viewer.At())
+	if !exists || m.Viewer.Step(last).Kind != view.KindControl || !offersSnapshot(m) {
 		return ""
 	}
-	return m.F("Press %s and then %s to have a snapshot sent.", m.KeyOf(keyaction.Faults), needSnapshotKey)
+	return m.F("Press %s and then %s to have a snapshot sent.", m.Keys.Of(keyaction.Faults), needSnapshotKey)
 }

@@ -24,7 +24,7 @@ func openByHand(t *testing.T, w, h int) *openProgram {
 // showsNeedForSnapshot fails unless the caption gives the reason for a snapshot, and the shown step has that reason.
 func (s *screen) showsNeedForSnapshot() {
 	s.T.Helper()
-	told := needForSnapshot.FindStringSubmatch(s.M.status.Note)
+	told := needForSnapshot.FindStringSubmatch(s.M.Status.Current().Note)
 	rd := s.M.Frame().ShownReady()
 	if told == nil || rd == nil {
 		s.T.Fatalf("the reason or the Ready is missing:\n%s", s.M.View())
@@ -33,7 +33,7 @@ func (s *screen) showsNeedForSnapshot() {
 	if i < 0 {
 		s.T.Fatalf("the Ready has no MsgSnap:\n%s", s.M.View())
 	}
-	follower, leader := s.M.view().Node(rd.Messages[i].To), s.M.view().Node(rd.Messages[i].From)
+	follower, leader := s.M.Viewer.View().Node(rd.Messages[i].To), s.M.Viewer.View().Node(rd.Messages[i].From)
 	index, _ := strconv.ParseUint(told[2], 10, 64)
 	namesBoth := told[1] == s.M.Node(follower.ID) && told[3] == s.M.Node(leader.ID)
 	if !namesBoth || follower.Log.Last() >= index || leader.Log.First() <= index {
@@ -64,7 +64,7 @@ func (s *screen) showsSnapshot() {
 			break
 		}
 	}
-	f, taken := s.M.Frame(), s.M.Step(s.M.at).NewReady()
+	f, taken := s.M.Frame(), s.M.Viewer.Step(s.M.Viewer.At()).NewReady()
 	if taken == nil || taken.Snapshot == nil || f.ShownReady() != taken || f.Tick != nil {
 		s.T.Fatalf("the box has no new Ready with a Snapshot:\n%s", s.M.View())
 	}
@@ -82,11 +82,11 @@ func TestTheMenuShowsTheNeedForASnapshotAndThenItsReady(t *testing.T) {
 			t.Run(setting+" "+state, func(t *testing.T) {
 				s := open(t, 80, 24, fmt.Sprintf("cluster seed=%d %s", k+1, setting), "until leader != 0", "run 15 settled")
 				s.Do(labtest.Lines(state)...)
-				before := s.M.at
+				before := s.M.Viewer.At()
 				s.Press("0", "f", "S")
 				s.showsNeedForSnapshot()
-				if s.Press("u"); s.M.at != before {
-					t.Errorf("undo goes to step %d, want %d", s.M.at, before)
+				if s.Press("u"); s.M.Viewer.At() != before {
+					t.Errorf("undo goes to step %d, want %d", s.M.Viewer.At(), before)
 				}
 				s.Press("f", "S")
 				s.showsSnapshot()
@@ -116,7 +116,7 @@ func TestTheCaptionGivesNoReasonForTheSnapshotOfAnotherNode(t *testing.T) {
 	s := ledByN1(t, "nodes=5")
 	s.Do("isolate 2", "put x 1", "settle", "compact 1 5", "heal", "crash 3")
 	s.Press("f", "S")
-	if to := listSnapshotReceivers(s.M.view()); !slices.Equal(to, []view.NodeID{2}) {
+	if to := listSnapshotReceivers(s.M.Viewer.View()); !slices.Equal(to, []view.NodeID{2}) {
 		t.Fatalf("snapshots are in flight to %v, want only n2:\n%s", to, s.M.View())
 	}
 	s.Lacks("has compacted it")
@@ -126,9 +126,9 @@ func TestTheSnapshotLeavesTheLeaderItsMajority(t *testing.T) {
 	for state, remedy := range map[string]string{"remove 1; settle": "m adds a node", "isolate 1": "h heals the network", "crash 1; crash 2": "restarts"} {
 		s := elected(t, 120, 35)
 		s.Do(labtest.Lines(state)...)
-		before := s.M.at
+		before := s.M.Viewer.At()
 		s.Press("f", "S")
-		if s.Shows("no follower can be missing", remedy); s.M.at != before {
+		if s.Shows("no follower can be missing", remedy); s.M.Viewer.At() != before {
 			t.Errorf("%s: the item has made steps", state)
 		}
 	}
@@ -165,7 +165,7 @@ func TestAnAttemptThatSendsNoSnapshotOffersTheMenu(t *testing.T) {
 		for key := range strings.FieldsSeq(goOn) {
 			p.Press(key)
 			p.PlayToTheEnd()
-			offered = offered || strings.Contains(p.M.status.Note, advice)
+			offered = offered || strings.Contains(p.M.Status.Current().Note, advice)
 		}
 		if !offered {
 			t.Errorf("%s: the caption does not offer the menu:\n%s", goOn, p.M.View())
@@ -193,10 +193,10 @@ func TestTheSnapshotOfTheMenuIsSentInARerunToo(t *testing.T) {
 	for _, setting := range []string{"nodes=5", "nodes=7 seed=4", "index=100"} {
 		s := open(t, 80, 24, "cluster", "until leader != 0", "settle")
 		s.Press("f", "S")
-		if s.Do("rerun " + setting); s.M.state.Branch.Name == "main" {
+		if s.Do("rerun " + setting); s.M.Viewer.State().Branch.Name == "main" {
 			t.Fatalf("%s: there is no rerun:\n%s", setting, s.M.View())
 		}
-		if len(listSnapshotReceivers(&s.M.Step(s.M.trace.newest()).View)) == 0 {
+		if len(listSnapshotReceivers(&s.M.Viewer.Step(s.M.Viewer.Newest()).View)) == 0 {
 			t.Errorf("%s: the rerun does not end with a snapshot in flight:\n%s", setting, s.M.View())
 		}
 	}

@@ -19,7 +19,7 @@ func openWatches(m *Model) {
 // watchItems returns the numbers of the selected node, and those that the leader has for it. The first ones have digits as
 // keys, because a letter begins a typed expression.
 func watchItems(m *Model) []Item {
-	v, n := m.view(), m.node()
+	v, n := m.Viewer.View(), m.Viewer.Node()
 	var items []Item
 	if n != nil {
 		items = append([]Item{{Does: m.Node(n.ID), IsHeading: true}}, ownNumberItems(v, n)...)
@@ -62,7 +62,7 @@ func ownNumberItems(v *view.View, n *view.Node) (items []Item) {
 
 // progressItems returns the numbers that a leader has for a follower. If n is the leader, they are those of all its peers.
 func progressItems(m *Model, leader, n *view.Node) []Item {
-	v := m.view()
+	v := m.Viewer.View()
 	var next, match, inflight, state []Item
 	for _, p := range leader.Progress {
 		if p.ID == leader.ID || n != leader && p.ID != n.ID {

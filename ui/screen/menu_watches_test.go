@@ -8,7 +8,7 @@ import (
 
 func TestEachItemOfTheWatchMenuSetsAWatchWithItsValue(t *testing.T) {
 	s := afterElection(t, 120, 35)
-	for range s.M.view().Nodes {
+	for range s.M.Viewer.View().Nodes {
 		s.Press("tab")
 		for _, it := range watchItems(s.M) {
 			if it.IsHeading || it.Complete {

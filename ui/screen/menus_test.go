@@ -33,8 +33,8 @@ func walkMenu(t *testing.T, path string, reach func() *screen) {
 	first := reach()
 	menu, isMenu := first.M.overlay.(*Menu)
 	if !isMenu {
-		if first.M.status.Error {
-			t.Errorf("%s is offered, and refused: %s", path, first.M.status.Note)
+		if first.M.Status.Current().Error {
+			t.Errorf("%s is offered, and refused: %s", path, first.M.Status.Current().Note)
 		}
 		return
 	}
@@ -64,7 +64,7 @@ func TestEachOfferedRowOfAMenuIsAccepted(t *testing.T) {
 			return true
 		}
 		s := openToTick(t, "run 16 settled", "put x 1", "ready 3")
-		s.Press(s.M.row(b.id).firstKey()...)
+		s.Press(s.M.Keys.row(b.id).firstKey()...)
 		_, isMenu := s.M.overlay.(*Menu)
 		return !isMenu
 	})
@@ -80,7 +80,7 @@ func TestEachOfferedRowOfAMenuIsAccepted(t *testing.T) {
 				}
 				reach := func() *screen {
 					s := openToTick(t, labtest.Lines(strings.Replace(state, "LED", "settle; campaign 1; settle; run 1", 1))...)
-					s.Press(s.M.row(b.id).firstKey()...)
+					s.Press(s.M.Keys.row(b.id).firstKey()...)
 					return s
 				}
 				if reach().M.overlay != nil {
@@ -94,8 +94,8 @@ func TestEachOfferedRowOfAMenuIsAccepted(t *testing.T) {
 func TestTheRefusalOfATimeoutNamesTheSetting(t *testing.T) {
 	s := openToTick(t)
 	s.Enter("timeout 1 3")
-	if !strings.Contains(s.M.status.Note, `10-19 is allowed; "cluster election=N"`) {
-		t.Errorf("the refusal is %q", s.M.status.Note)
+	if !strings.Contains(s.M.Status.Current().Note, `10-19 is allowed; "cluster election=N"`) {
+		t.Errorf("the refusal is %q", s.M.Status.Current().Note)
 	}
 }
 

@@ -57,7 +57,7 @@ func (m *Model) canPresent() bool {
 }
 
 func (l *lessonList) key(m *Model, k tea.KeyMsg) {
-	if present := l.present[l.At]; present != nil && k.String() == presentKey && m.boundIn(inMenu, k) == nil {
+	if present := l.present[l.At]; present != nil && k.String() == presentKey && m.Keys.boundIn(inMenu, k) == nil {
 		m.overlay = nil
 		present(m)
 		return

@@ -17,6 +17,7 @@ import (
 	"raftviz/ui/screen/cmdrunner"
 	"raftviz/ui/screen/keyaction"
 	"raftviz/ui/screen/player"
+	"raftviz/ui/screen/status"
 )
 
 // Live is a live cluster, which makes steps by the wall clock.
@@ -53,31 +54,31 @@ func (*liveMode) Traits() Traits {
 
 func (l *liveMode) Start(m *Model, lines []string) {
 	m.Begin(lines[0], func(Outcome) {
-		m.selected = m.situation().BeforePlaying()
-		m.status = frame.Status{Note: cmp.Or(l.Warning, l.Hint, inviteCurl(m)), Error: l.Warning != ""}
+		m.Viewer.MoveFrame(m.Viewer.Situation().BeforePlaying())
+		m.Status.Show(frame.Status{Note: cmp.Or(l.Warning, l.Hint, inviteCurl(m)), Error: l.Warning != ""})
 	})
 	l.poll(m)
 }
 
 func (l *liveMode) Show(m *Model, f *frame.Frame) {
 	f.Live, f.Title, f.About, f.Address = true, m.T("live"), l.About, l.Address
-	if !m.play.On() {
+	if !m.Player.On() {
 		f.Speed = ""
 	}
 }
 
 func (l *liveMode) Describe(m *Model, out Outcome, s *frame.Status) {
-	switch back := out.Moved && m.Past(); {
+	switch back := out.Moved && m.Viewer.Past(); {
 	case out.Line == toNewest:
 		*s = frame.Status{Note: m.T("the screen follows the newest step")}
 	case back && out.State.Paused:
-		s.Note = m.F("%s plays the recorded steps; the cluster is paused", m.KeyOf(keyaction.Play))
+		s.Note = m.F("%s plays the recorded steps; the cluster is paused", m.Keys.Of(keyaction.Play))
 	case back:
-		s.Note = m.F("%s plays the recorded steps; the cluster keeps running", m.KeyOf(keyaction.Play))
+		s.Note = m.F("%s plays the recorded steps; the cluster keeps running", m.Keys.Of(keyaction.Play))
 	case s.Note != "":
 	case out.State.Paused:
-		s.Note = m.pausedNote()
-		l.tell(m, m.at)
+		s.Note = m.Keys.pausedNote()
+		l.tell(m, m.Viewer.At())
 	default:
 		s.Note = m.T("the cluster is running")
 	}
@@ -86,16 +87,16 @@ func (l *liveMode) Describe(m *Model, out Outcome, s *frame.Status) {
 // tell says what happens at the shown step while the cluster is paused.
 func (l *liveMode) tell(m *Model, _ int) {
 	if !m.narrates() {
-		if c := m.caption(subject.Voice{}); c.Topic == subject.Ready || c.Topic == subject.Tick && m.Past() {
+		if c := m.caption(subject.Voice{}); c.Topic == subject.Ready || c.Topic == subject.Tick && m.Viewer.Past() {
 			m.showCaption(c, "")
 		} else {
-			m.dropExplanation()
+			m.Status.DropExplanation()
 		}
 		return
 	}
-	c, keys := m.caption(subject.Voice{Narrates: true, Story: m.Say(story.Live(m.trace.step, &m.summary, m.at))}), ""
-	if c.Topic != subject.Nothing && c.Topic != subject.Idle && c.Topic != subject.Tick && !m.Past() {
-		keys = l.hints.once(m.at, m.F("Press %s for the next Ready, %s for one step, or %s to resume.", m.KeyOf(keyaction.NextReady), m.KeyOf(keyaction.Step), m.KeyOf(keyaction.Play)))
+	c, keys := m.caption(subject.Voice{Narrates: true, Story: m.Say(story.Live(m.Viewer.Step, m.Viewer.Summary(), m.Viewer.At()))}), ""
+	if c.Topic != subject.Nothing && c.Topic != subject.Idle && c.Topic != subject.Tick && !m.Viewer.Past() {
+		keys = l.hints.once(m.Viewer.At(), m.F("Press %s for the next Ready, %s for one step, or %s to resume.", m.Keys.Of(keyaction.NextReady), m.Keys.Of(keyaction.Step), m.Keys.Of(keyaction.Play)))
 	}
 	m.showCaption(c, keys)
 }
@@ -120,40 +121,40 @@ func (l *liveMode) polled(m *Model, now cmdrunner.Outcome) {
 	if now.Lab == nil || m.running != nil {
 		return
 	}
-	before, ran := m.at, m.clusterRuns()
-	m.grow(now.Lab, now.Steps)
-	m.state = now.State
-	at := m.state.At(m.trace.oldest, m.trace.newest())
+	before, ran := m.Viewer.At(), m.Viewer.ClusterRuns()
+	m.Viewer.Grow(now.Lab, now.Steps)
+	m.Viewer.SetState(now.State)
+	at := m.Viewer.State().At(m.Viewer.Oldest(), m.Viewer.Newest())
 	if at != before && l.staysAtStep(m) {
 		m.Run(fmt.Sprintf("goto %d", before))
 		return
 	}
 	if at != before {
-		m.at = at
-		m.adapt(m.view())
+		m.Viewer.GoTo(at)
+		m.Viewer.Adapt()
 		m.deselectSpaceTime()
 	}
 	m.noteLivePause(ran)
-	if m.status.Explains && (at != before || !m.state.Paused) { // a client can send a request, or resume the cluster
-		l.tell(m, m.at)
+	if m.Status.Current().Explains && (at != before || !m.Viewer.State().Paused) { // a client can send a request, or resume the cluster
+		l.tell(m, m.Viewer.At())
 	}
 	if len(l.Warnings) > 0 {
-		m.ShowError(m.Say(<-l.Warnings))
+		m.Status.ShowError(m.Say(<-l.Warnings))
 	}
-	if halt := m.state.Halt; halt != nil && halt != l.halt {
+	if halt := m.Viewer.State().Halt; halt != nil && halt != l.halt {
 		atBreakpoint := errors.As(halt, new(*session.Break))
-		m.status = frame.Status{Line: m.T("paused"), Note: oneLine(m.Say(halt)), Error: !atBreakpoint, Paused: atBreakpoint}
+		m.Status.Show(frame.Status{Line: m.T("paused"), Note: status.OneLine(m.Say(halt)), Error: !atBreakpoint, Paused: atBreakpoint})
 		if atBreakpoint {
-			m.status.Note = m.F("%s; stages that were running can add later steps", m.status.Note)
-			m.SelectActingNode()
+			m.Status.SetNote(m.F("%s; stages that were running can add later steps", m.Status.Current().Note))
+			m.Viewer.SelectActingNode()
 		}
 	}
-	l.halt = m.state.Halt
+	l.halt = m.Viewer.State().Halt
 }
 
 // staysAtStep reports whether the screen must stay at its step while a live cluster makes steps.
 // This is so if an item in the space-time view is selected, because the item would scroll away at
 // once.
 func (*liveMode) staysAtStep(m *Model) bool {
-	return m.clusterRuns() && m.page == frame.SpaceTimePage && m.cursors[frame.SpaceTimePane] != (frame.Item{}) && m.at >= m.trace.oldest
+	return m.Viewer.ClusterRuns() && m.Viewer.Page() == frame.SpaceTimePage && m.Viewer.Item(frame.SpaceTimePane) != (frame.Item{}) && m.Viewer.At() >= m.Viewer.Oldest()
 }

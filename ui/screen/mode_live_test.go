@@ -110,8 +110,8 @@ func TestALiveClusterRunsWhileAnOlderStepIsShown(t *testing.T) {
 	fl.Press(":put x 1", "enter")
 	fl.WaitFor("x=1")
 	m := fl.quitLive()
-	if m.Past() || m.trace.newest() < 100 {
-		t.Errorf("step %d of %d is shown, want the newest of at least 100 steps", m.at, m.trace.newest())
+	if m.Viewer.Past() || m.Viewer.Newest() < 100 {
+		t.Errorf("step %d of %d is shown, want the newest of at least 100 steps", m.Viewer.At(), m.Viewer.Newest())
 	}
 }
 
@@ -132,8 +132,8 @@ func TestOldStepsOfALiveClusterArePlayed(t *testing.T) {
 	fl.Press("p")
 	fl.WaitFor("a live cluster changes only at its newest step, esc shows it")
 	m := fl.quitLive()
-	if !m.Past() || m.play.On() || !m.clusterRuns() {
-		t.Errorf("step %d of %d is shown, playing: %v, the cluster runs: %v; want an old step of a cluster that runs", m.at, m.trace.newest(), m.play.On(), m.clusterRuns())
+	if !m.Viewer.Past() || m.Player.On() || !m.Viewer.ClusterRuns() {
+		t.Errorf("step %d of %d is shown, playing: %v, the cluster runs: %v; want an old step of a cluster that runs", m.Viewer.At(), m.Viewer.Newest(), m.Player.On(), m.Viewer.ClusterRuns())
 	}
 }
 
@@ -175,7 +175,7 @@ func TestFilesOfALiveClusterAreShown(t *testing.T) {
 	fl.Press(":put x 1", "enter")
 	fl.WaitFor(" x=1  ")
 	m := fl.quitLive()
-	if d := m.shownDisk(); d == nil || d.Err != nil || len(d.Listing.Segments) == 0 {
+	if d := m.lookups.shownDisk(&m.Viewer); d == nil || d.Err != nil || len(d.Listing.Segments) == 0 {
 		t.Errorf("the known files are %+v, want at least one WAL segment", d)
 	}
 }
@@ -187,7 +187,8 @@ func TestALiveClusterShowsTheFilesOfAnEarlierStep(t *testing.T) {
 	fl.WaitFor(" x=1  ")
 	fl.Press(":goto 0", "enter")
 	fl.WaitFor("as of step 0 ")
-	if d := fl.quitLive().shownDisk(); d == nil || d.Err != nil || d.Step != 0 || !d.Listing.Killed.Empty() {
+	m := fl.quitLive()
+	if d := m.lookups.shownDisk(&m.Viewer); d == nil || d.Err != nil || d.Step != 0 || !d.Listing.Killed.Empty() {
 		t.Errorf("the known files are %+v, want those of step 0, without entries", d)
 	}
 }
@@ -204,8 +205,8 @@ func TestASelectedItemInSpaceTimeStopsTheLiveScreen(t *testing.T) {
 	fl.Press("esc", "esc", ":put x 1", "enter")
 	fl.WaitFor("put x 1")
 	m := fl.quitLive()
-	if m.Past() || m.cursors[frame.SpaceTimePane] != (frame.Item{}) {
-		t.Errorf("after esc step %d of %d is shown with %+v selected; want the newest step and no selected item", m.at, m.trace.newest(), m.cursors[frame.SpaceTimePane])
+	if m.Viewer.Past() || m.Viewer.Item(frame.SpaceTimePane) != (frame.Item{}) {
+		t.Errorf("after esc step %d of %d is shown with %+v selected; want the newest step and no selected item", m.Viewer.At(), m.Viewer.Newest(), m.Viewer.Item(frame.SpaceTimePane))
 	}
 }
 
@@ -215,11 +216,11 @@ func TestABreakpointPausesALiveCluster(t *testing.T) {
 	fl.Press(`:breakpoint node(1).kv["x"] == "1"`, "enter", ":put x 1", "enter")
 	fl.WaitFor("▮▮ paused")
 	m := fl.quitLive()
-	if v, _ := m.view().Node(1).KV.Get("x"); v != "1" || !m.state.Paused {
-		t.Errorf("n1 has x=%q and the cluster is paused: %v; want x=1 and a paused cluster", v, m.state.Paused)
+	if v, _ := m.Viewer.View().Node(1).KV.Get("x"); v != "1" || !m.Viewer.State().Paused {
+		t.Errorf("n1 has x=%q and the cluster is paused: %v; want x=1 and a paused cluster", v, m.Viewer.State().Paused)
 	}
-	if m.status.Error {
-		t.Errorf("the breakpoint is shown as an error: %s", m.status.Note)
+	if m.Status.Current().Error {
+		t.Errorf("the breakpoint is shown as an error: %s", m.Status.Current().Note)
 	}
 }
 
@@ -239,7 +240,7 @@ func TestAPollDoesNotUndoACommandThatRanAfterIt(t *testing.T) {
 	m.mode.(*liveMode).poll(m)
 	stale := m.TakeCmds()()
 	m.Update(func() { m.Run("goto 3") })
-	if m.Update(stale); m.at != 3 {
-		t.Errorf("step %d is shown, want step 3", m.at)
+	if m.Update(stale); m.Viewer.At() != 3 {
+		t.Errorf("step %d is shown, want step 3", m.Viewer.At())
 	}
 }

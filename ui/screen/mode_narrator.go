@@ -14,7 +14,6 @@ import (
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
-	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/caption/story"
 	"raftviz/ui/internal/caption/subject"
@@ -88,18 +87,18 @@ func (n *narrator) run(m *Model, lines []script.Line) {
 	if len(lines) == 0 {
 		m.Begin(fmt.Sprintf("goto %d", n.ends[0]), func(Outcome) {
 			e := n.example
-			n.lab, m.play.Speed = m.trace.lab, e.playSpeed()
-			m.setView(e.view)
+			n.lab, m.Player.Speed = m.Viewer.Lab(), e.playSpeed()
+			m.Viewer.SetView(e.view)
 			n.paused = n.paused || e.speed == byTicks
-			m.ShowTicks(e.speed == byTicks)
+			m.Viewer.ShowTicks(e.speed == byTicks)
 			m.markAllSaved()
 			if n.paused {
-				m.status = frame.Status{}
+				m.Status.Clear()
 			} else {
-				m.selected = m.situation().BeforePlaying()
+				m.Viewer.MoveFrame(m.Viewer.Situation().BeforePlaying())
 				m.startPlaying()
 			}
-			n.tell(m, m.at)
+			n.tell(m, m.Viewer.At())
 			m.scheduleSteps()
 		})
 		return
@@ -110,7 +109,7 @@ func (n *narrator) run(m *Model, lines []script.Line) {
 			return
 		}
 		if len(lines) == 1 || lines[1].Number > lines[0].Number+1 {
-			n.ends = append(n.ends, m.at)
+			n.ends = append(n.ends, m.Viewer.At())
 		}
 		n.run(m, lines[1:])
 	}, session.WithoutOutput)
@@ -138,11 +137,11 @@ const columnTime = 30 * time.Millisecond
 // those before the first node asks for votes.
 func (n *narrator) Stay(m *Model) time.Duration {
 	switch {
-	case m.at < n.Beginning(m):
+	case m.Viewer.At() < n.Beginning(m):
 		return player.Frame
-	case n.example != nil && m.at == n.saidAt:
-		return max(n.readingTime(m), m.play.Interval())
-	case n.guides && m.trace.step(m.at).Term() <= 1:
+	case n.example != nil && m.Viewer.At() == n.saidAt:
+		return max(n.readingTime(m), m.Player.Interval())
+	case n.guides && m.Viewer.Step(m.Viewer.At()).Term() <= 1:
 		return player.Frame
 	}
 	return n.labMode.Stay(m)
@@ -150,11 +149,11 @@ func (n *narrator) Stay(m *Model) time.Duration {
 
 // PlayNext makes one step at a time, so that a lab which pauses by itself does so at the same step at each speed.
 func (n *narrator) PlayNext(m *Model) {
-	if !n.guides || m.Past() {
+	if !n.guides || m.Viewer.Past() {
 		n.labMode.PlayNext(m)
 		return
 	}
-	for left := m.play.Steps(); left > 0 && m.play.On() && !m.Busy(); left-- {
+	for left := m.Player.Steps(); left > 0 && m.Player.On() && !m.Busy(); left-- {
 		m.playOn(1)
 	}
 }
@@ -162,8 +161,8 @@ func (n *narrator) PlayNext(m *Model) {
 // readingTime returns how long the player waits at a new sentence. Until the first example has its leader, it goes on
 // while the user reads the second half: those sentences stay for several steps.
 func (n *narrator) readingTime(m *Model) time.Duration {
-	whole := columnTime * time.Duration(grid.Width(m.status.Note)*int(n.example.playSpeed())/int(m.play.Speed))
-	if n.example == &examples[0] && m.view().Leader() == 0 {
+	whole := columnTime * time.Duration(grid.Width(m.Status.Current().Note)*int(n.example.playSpeed())/int(m.Player.Speed))
+	if n.example == &examples[0] && m.Viewer.View().Leader() == 0 {
 		return whole / 2
 	}
 	return whole
@@ -171,7 +170,7 @@ func (n *narrator) readingTime(m *Model) time.Duration {
 
 // Beginning leaves out the steps that set the scene of an example.
 func (n *narrator) Beginning(m *Model) int {
-	if m.trace.lab != n.lab {
+	if m.Viewer.Lab() != n.lab {
 		return 0
 	}
 	return n.ends[0]
@@ -191,7 +190,7 @@ func isOfPlayer(line string) bool {
 
 // narrates reports whether the status row tells the story of the cluster.
 func (m *Model) narrates() bool {
-	return m.showsFinding() || m.mode.Traits().narrated || m.mode.Traits().realTime && m.state.Paused
+	return m.showsFinding() || m.mode.Traits().narrated || m.mode.Traits().realTime && m.Viewer.State().Paused
 }
 
 // tell shows in the status row what happens at the shown step, and what the user can do next. before is the step
@@ -208,39 +207,39 @@ func (m *Model) tell(before int) {
 // far beyond them, and then the heartbeats that follow.
 func (n *narrator) sentence(m *Model, l story.Line) (text string, routine bool) {
 	if text = m.Say(l.Text); text != n.news {
-		n.news, n.newsAt, n.proposals = text, m.at, nil
+		n.news, n.newsAt, n.proposals = text, m.Viewer.At(), nil
 	}
-	if l.Heartbeats != nil && m.at != n.newsAt {
+	if l.Heartbeats != nil && m.Viewer.At() != n.newsAt {
 		return m.Say(l.Heartbeats), true
 	}
 	return text, false
 }
 
 func (n *narrator) tell(m *Model, before int) {
-	now := m.storyAt(m.at)
-	if n.guides && m.play.On() && !m.Past() && now.Ended && !m.storyAt(before).Ended {
+	now := storyAt(&m.Viewer, m.Viewer.At())
+	if n.guides && m.Player.On() && !m.Viewer.Past() && now.Ended && !storyAt(&m.Viewer, before).Ended {
 		m.pauseAtStep()
 	}
-	own := m.Say(n.caption(m.trace.lab, m.at))
+	own := m.Say(n.caption(m.Viewer.Lab(), m.Viewer.At()))
 	sentence, routine := n.sentence(m, now)
 	c, advice := m.caption(subject.Voice{Narrates: true, Story: sentence, News: n.news, Example: own}), ""
 	switch c.Topic {
 	case subject.Tick:
 		advice = n.adviseAfterTick(m, now.Ended)
 		if own != "" && n.example.speed == byTicks {
-			m.explain(subject.Sentences(own, tickAdvice(m)))
+			m.Status.Explain(subject.Sentences(own, tickAdvice(m)))
 			return
 		}
 	case subject.Idle:
-		if !m.situation().ShowsIdleHeartbeats(m.arrival()) || m.hasFault() {
+		if !m.Viewer.Situation().ShowsIdleHeartbeats(m.arrival()) || m.hasFault() {
 			advice = n.whatNext(m, true)
 		}
 	case subject.Example, subject.Story:
-		n.noteSaid(cmp.Or(own, sentence), m.at)
+		n.noteSaid(cmp.Or(own, sentence), m.Viewer.At())
 		advice = n.advice(m, now.Ended, routine)
 	}
 	if c.Topic == subject.Story && needsWordOnReady(m) && c.HasRoom(advice, m.Say(wordOnReady)) {
-		advice = subject.Sentences(n.hints.once(m.at, m.Say(wordOnReady)), advice)
+		advice = subject.Sentences(n.hints.once(m.Viewer.At(), m.Say(wordOnReady)), advice)
 	}
 	m.showCaption(c, cmp.Or(adviseFirstRequest(m), advice))
 }
@@ -249,13 +248,13 @@ func (n *narrator) tell(m *Model, before int) {
 // story has ended.
 func (n *narrator) adviseAfterTick(m *Model, ended bool) string {
 	switch {
-	case n.Traits().byHand && m.shownTick().HasWholeElection():
-		return m.F("Press %s for its Readies.", m.KeyOf(keyaction.PreviousReady))
-	case m.Past():
+	case n.Traits().byHand && m.Viewer.Situation().Tick.HasWholeElection():
+		return m.F("Press %s for its Readies.", m.Keys.Of(keyaction.PreviousReady))
+	case m.Viewer.Past():
 	case m.needsRestart() || m.needsHealing():
 		return m.F("There is no majority: %s.", m.howToGoOn(offer.Wait))
 	case ended && !m.hasFault():
-		return n.proposals.once(m.at, adviseAfterOwnSnapshot(m))
+		return n.proposals.once(m.Viewer.At(), adviseAfterOwnSnapshot(m))
 	}
 	return ""
 }
@@ -274,156 +273,160 @@ func (n *narrator) welcome(m *Model) {
 		m.openExactIfFree()
 	}
 	if text := welcomeClient(m); text != "" {
-		m.explain(text)
+		m.Status.Explain(text)
 		return
 	}
-	n.hints.once(m.at, howToStep(m))
+	n.hints.once(m.Viewer.At(), howToStep(m))
 	if n.byTicks {
-		m.ShowTicks(true)
-		m.explain(m.F("Nobody leads yet. Press %s for one tick: each timer counts up, and messages arrive. A message takes one tick.", m.KeyOf(keyaction.NextTick)))
+		m.Viewer.ShowTicks(true)
+		m.Status.Explain(m.F("Nobody leads yet. Press %s for one tick: each timer counts up, and messages arrive. A message takes one tick.", m.Keys.Of(keyaction.NextTick)))
 		return
 	}
-	nodes := m.view().Nodes
-	hasPast := func(n *view.Node) bool { return !m.view().IsBootstrapTerm(n.Term) || int(n.Log.Last()) != len(nodes) }
+	nodes := m.Viewer.View().Nodes
+	hasPast := func(n *view.Node) bool {
+		return !m.Viewer.View().IsBootstrapTerm(n.Term) || int(n.Log.Last()) != len(nodes)
+	}
 	what := m.Plural(len(nodes), "One node has started, and the entry in its log adds it as a member.",
 		"%[1]d nodes have started without a leader, and the %[1]d entries in each log add the members.")
 	if slices.ContainsFunc(nodes, hasPast) {
-		what = m.Say(m.storyAt(m.at).Text)
+		what = m.Say(storyAt(&m.Viewer, m.Viewer.At()).Text)
 	}
-	n.hints.once(m.at, m.Say(wordOnReady))
-	m.explain(subject.Sentences(what, m.F("Press %s for the first Ready: raft's list of things to do.", m.KeyOf(keyaction.NextReady))))
+	n.hints.once(m.Viewer.At(), m.Say(wordOnReady))
+	m.Status.Explain(subject.Sentences(what, m.F("Press %s for the first Ready: raft's list of things to do.", m.Keys.Of(keyaction.NextReady))))
 }
 
 // keyToGoOn names the key that goes on in the user's size of step.
 func keyToGoOn(m *Model) string {
-	if m.byTicks || m.goesByTicks() && m.state.Settings.Delay > 0 {
+	if m.Viewer.ByTicks() || m.Viewer.GoesByTicks() && m.Viewer.State().Settings.Delay > 0 {
 		return tickAdvice(m)
 	}
-	return m.F("Press %s for the next Ready.", m.KeyOf(keyaction.NextReady))
+	return m.F("Press %s for the next Ready.", m.Keys.Of(keyaction.NextReady))
 }
 
 func howToStep(m *Model) string {
-	return m.F("Press %s for the next Ready, %s for one step, or %s to play on.", m.KeyOf(keyaction.NextReady), m.KeyOf(keyaction.Step), m.KeyOf(keyaction.Play))
+	return m.F("Press %s for the next Ready, %s for one step, or %s to play on.", m.Keys.Of(keyaction.NextReady), m.Keys.Of(keyaction.Step), m.Keys.Of(keyaction.Play))
 }
 
 // needsWordOnReady reports whether the narrator may say what a Ready is. It does so before the first election has ended,
 // unless the pane of the Ready explains a Ready that waits.
 func needsWordOnReady(m *Model) bool {
-	node := m.node()
+	node := m.Viewer.Node()
 	explained := node != nil && node.ReadyWaiting && node.Ready == nil
-	_, elected := m.summary.Last(moment.Elected, m.at)
-	return !elected && !explained && !m.Past()
+	_, elected := m.Viewer.Summary().Last(moment.Elected, m.Viewer.At())
+	return !elected && !explained && !m.Viewer.Past()
 }
 
 // advice says which keys the user can press now, "" if that is not needed. ended is set if the line of the story has ended.
 func (n *narrator) advice(m *Model, ended, routine bool) string {
-	scriptEnds := len(n.ends) > 1 && m.trace.lab == n.lab && m.at == n.ends[len(n.ends)-1]
+	scriptEnds := len(n.ends) > 1 && m.Viewer.Lab() == n.lab && m.Viewer.At() == n.ends[len(n.ends)-1]
 	switch {
-	case n.question != "" && m.trace.lab == n.lab && m.at == n.ends[0]:
-		return m.F("Ask the nodes (%s and then %s): %s", m.KeyOf(keyaction.Command), m.KeyOf(keyaction.PromptOlderLine), n.question)
-	case scriptEnds && !m.Past():
-		return m.F("This is the end: %s and then %s play it from the start.", m.KeyOf(keyaction.FirstStep), m.KeyOf(keyaction.Play))
-	case m.play.On():
+	case n.question != "" && m.Viewer.Lab() == n.lab && m.Viewer.At() == n.ends[0]:
+		return m.F("Ask the nodes (%s and then %s): %s", m.Keys.Of(keyaction.Command), m.Keys.Of(keyaction.PromptOlderLine), n.question)
+	case scriptEnds && !m.Viewer.Past():
+		return m.F("This is the end: %s and then %s play it from the start.", m.Keys.Of(keyaction.FirstStep), m.Keys.Of(keyaction.Play))
+	case m.Player.On():
 		return ""
-	case m.byTicks && !m.Past() && !ended:
+	case m.Viewer.ByTicks() && !m.Viewer.Past() && !ended:
 		return keyToGoOn(m)
-	case ended && !m.Past():
-		return n.proposals.once(m.at, n.whatNext(m, routine))
+	case ended && !m.Viewer.Past():
+		return n.proposals.once(m.Viewer.At(), n.whatNext(m, routine))
 	case hasStepped(m): // somebody who steps knows these keys
 		return ""
-	case n.example != nil && !m.Past(): // its user expects that it plays by itself
-		return n.proposals.once(m.at, howToStep(m))
-	case !m.Past() && showsRequest(m):
+	case n.example != nil && !m.Viewer.Past(): // its user expects that it plays by itself
+		return n.proposals.once(m.Viewer.At(), howToStep(m))
+	case !m.Viewer.Past() && showsRequest(m):
 		return keyAfterRequest(m)
 	}
-	return n.hints.once(m.at, howToStep(m))
+	return n.hints.once(m.Viewer.At(), howToStep(m))
 }
 
 // showsRequest reports whether the shown step has a request that now waits, or the start of a program whose lines the user can read.
 func showsRequest(m *Model) bool {
-	kind := m.trace.step(m.at).Kind
-	return kind == view.KindRequest || kind == view.KindMember || kind == view.KindStart && m.recordsLines()
+	kind := m.Viewer.Step(m.Viewer.At()).Kind
+	return kind == view.KindRequest || kind == view.KindMember || kind == view.KindStart && m.Viewer.RecordsLines()
 }
 
 // hasStepped reports whether the last command has gone by a step or by a Ready.
 func hasStepped(m *Model) bool {
-	line := m.status.Line
-	ranOneStep := m.situation().WentByStep(m.arrival()) && command.SpecOf(line).OnlyRunsSchedule()
+	line := m.Status.Current().Line
+	ranOneStep := m.Viewer.Situation().WentByStep(m.arrival()) && command.SpecOf(line).OnlyRunsSchedule()
 	return line == m.nextStep(1) || subject.GoesByReady(line) || ranOneStep
 }
 
 // hasFault reports whether a node waits for its restart, or a link for its repair.
 func (m *Model) hasFault() bool {
-	down, _ := m.nodeToRestart()
-	return down != 0 || faultrow.HasCut(m.view())
+	down, _ := nodeToRestart(&m.Viewer)
+	return down != 0 || faultrow.HasCut(m.Viewer.View())
 }
 
 // whatNext proposes what the user can do when nothing new happens by itself. routine is set if the user has read the
 // news, and watches heartbeats.
 func (n *narrator) whatNext(m *Model, routine bool) string {
-	v := m.view()
-	down, isClear := m.nodeToRestart()
+	v := m.Viewer.View()
+	down, isClear := nodeToRestart(&m.Viewer)
 	switch {
 	case faultrow.HasCut(v):
-		return m.F("Press %s and then h to heal every link, and %s to play on.", m.KeyOf(keyaction.Faults), m.KeyOf(keyaction.Play))
+		return m.F("Press %s and then h to heal every link, and %s to play on.", m.Keys.Of(keyaction.Faults), m.Keys.Of(keyaction.Play))
 	case !isClear && m.mustSelect(down):
-		return m.F("Select %v with %s. Then press %s to restart it, and %s to play on.", down, m.KeyOf(keyaction.NextNode), m.KeyOf(keyaction.Restart), m.KeyOf(keyaction.Play))
+		return m.F("Select %v with %s. Then press %s to restart it, and %s to play on.", down, m.Keys.Of(keyaction.NextNode), m.Keys.Of(keyaction.Restart), m.Keys.Of(keyaction.Play))
 	case down != 0:
-		return m.F("Press %s to restart %v, and %s to play on.", m.KeyOf(keyaction.Restart), down, m.KeyOf(keyaction.Play))
+		return m.F("Press %s to restart %v, and %s to play on.", m.Keys.Of(keyaction.Restart), down, m.Keys.Of(keyaction.Play))
 	}
 	return cmp.Or(adviseAfterOwnSnapshot(m), n.proposeExperiment(m, routine))
 }
 
 // proposeExperiment is whatNext for a cluster without a fault.
 func (n *narrator) proposeExperiment(m *Model, routine bool) string {
-	hasRequest := len(m.summary.OperationsUpTo(m.at)) > 0
+	hasRequest := len(m.Viewer.Summary().OperationsUpTo(m.Viewer.At())) > 0
 	switch {
 	case n.example == nil && hasRequest:
 		return afterFirstPut(m)
 	case hasRequest && m.offersKey(keyaction.Crash):
 		return m.F("Press %s and then %s to play it all again, %s to crash %v, or %s.",
-			m.KeyOf(keyaction.FirstStep), m.KeyOf(keyaction.Play), m.KeyOf(keyaction.Crash), m.selected, nameExperiment(m))
+			m.Keys.Of(keyaction.FirstStep), m.Keys.Of(keyaction.Play), m.Keys.Of(keyaction.Crash), m.Viewer.Selected(), nameExperiment(m))
 	case m.hasHappened(moment.Configured) && m.offersKey(keyaction.Members):
-		return m.F("Press %s to change the members, or %s.", m.KeyOf(keyaction.Members), nameExperiment(m))
-	case !m.offersKey(keyaction.Put) && m.situation().EndedIdle(m.arrival()):
+		return m.F("Press %s to change the members, or %s.", m.Keys.Of(keyaction.Members), nameExperiment(m))
+	case !m.offersKey(keyaction.Put) && m.Viewer.Situation().EndedIdle(m.arrival()):
 		return ""
 	case !m.offersKey(keyaction.Put):
 		return howToStep(m)
-	case m.selected == m.view().Leader() && !routine:
-		return m.F("Press %s to write a key, %s to crash the leader, or %s.", m.KeyOf(keyaction.Put), m.KeyOf(keyaction.Crash), nameExperiment(m))
+	case m.Viewer.Selected() == m.Viewer.View().Leader() && !routine:
+		return m.F("Press %s to write a key, %s to crash the leader, or %s.", m.Keys.Of(keyaction.Put), m.Keys.Of(keyaction.Crash), nameExperiment(m))
 	}
-	return m.F("Press %s to write a key, or %s.", m.KeyOf(keyaction.Put), nameExperiment(m))
+	return m.F("Press %s to write a key, or %s.", m.Keys.Of(keyaction.Put), nameExperiment(m))
 }
 
 // nameExperiment names the keys for something that the user has not seen in this cluster. It follows a verb such as "press".
 func nameExperiment(m *Model) string {
 	switch {
 	case proposesSnapshot(m):
-		return m.F("%s and then %s for a snapshot", m.KeyOf(keyaction.Faults), needSnapshotKey)
+		return m.F("%s and then %s for a snapshot", m.Keys.Of(keyaction.Faults), needSnapshotKey)
 	case m.offersKey(keyaction.Members) && !m.hasHappened(moment.Configured):
-		return m.F("%s to add a member", m.KeyOf(keyaction.Members))
+		return m.F("%s to add a member", m.Keys.Of(keyaction.Members))
 	}
-	return m.F("%s for more examples", m.KeyOf(keyaction.HomeScreen))
+	return m.F("%s for more examples", m.Keys.Of(keyaction.HomeScreen))
 }
 
 func proposesSnapshot(m *Model) bool { return !m.hasHappened(moment.Snapshotted) && offersSnapshot(m) }
 
 // hasHappened reports whether the steps up to the shown one have a moment of a kind.
-func (m *Model) hasHappened(k moment.Kind) bool { return m.summary.Count(k, 0, m.at+1) > 0 }
+func (m *Model) hasHappened(k moment.Kind) bool {
+	return m.Viewer.Summary().Count(k, 0, m.Viewer.At()+1) > 0
+}
 
 // afterFirstPut proposes a change of the members, and then a snapshot. It returns "" if the user has seen both.
 func afterFirstPut(m *Model) string {
 	switch {
 	case !m.offersKey(keyaction.Members):
 	case !m.hasHappened(moment.Configured) && proposesSnapshot(m):
-		return m.F("Press %s to change the members, or %s.", m.KeyOf(keyaction.Members), nameExperiment(m))
+		return m.F("Press %s to change the members, or %s.", m.Keys.Of(keyaction.Members), nameExperiment(m))
 	case !m.hasHappened(moment.Configured):
-		return m.F("Press %s to add or remove a member.", m.KeyOf(keyaction.Members))
-	case !m.worksHere(m.row(keyaction.Snapshot).line):
-	case !m.hasHappened(moment.Snapshotted) && m.mustSelect(m.view().Leader()):
-		return m.F("For a snapshot on the leader, select %v with %s and press %s.", m.view().Leader(), m.KeyOf(keyaction.NextNode), m.KeyOf(keyaction.Snapshot))
+		return m.F("Press %s to add or remove a member.", m.Keys.Of(keyaction.Members))
+	case !m.worksHere(m.Keys.row(keyaction.Snapshot).line):
+	case !m.hasHappened(moment.Snapshotted) && m.mustSelect(m.Viewer.View().Leader()):
+		return m.F("For a snapshot on the leader, select %v with %s and press %s.", m.Viewer.View().Leader(), m.Keys.Of(keyaction.NextNode), m.Keys.Of(keyaction.Snapshot))
 	case !m.hasHappened(moment.Snapshotted) && m.offersKey(keyaction.Snapshot):
-		return m.F("Press %s for the members, or %s for a snapshot.", m.KeyOf(keyaction.Members), m.KeyOf(keyaction.Snapshot))
+		return m.F("Press %s for the members, or %s for a snapshot.", m.Keys.Of(keyaction.Members), m.Keys.Of(keyaction.Snapshot))
 	}
 	return ""
 }

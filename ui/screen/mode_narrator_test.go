@@ -20,8 +20,8 @@ var (
 // it has compared.
 func (p *openProgram) checkWords(compared map[*regexp.Regexp]bool) {
 	p.T.Helper()
-	note, v := p.M.status.Note, p.M.view()
-	if votes := votesSentence.FindStringSubmatch(note); votes != nil && p.M.page == frame.ClusterPage {
+	note, v := p.M.Status.Current().Note, p.M.Viewer.View()
+	if votes := votesSentence.FindStringSubmatch(note); votes != nil && p.M.Viewer.Page() == frame.ClusterPage {
 		compared[votesSentence] = true
 		has, needs := int(votes[1][0]-'0'), int(votes[2][0]-'0')
 		p.Shows(fmt.Sprintf(" %s%s needs %d", strings.Repeat("■", has), strings.Repeat("□", needs-has), needs-has))
@@ -38,7 +38,7 @@ func (p *openProgram) checkWords(compared map[*regexp.Regexp]bool) {
 // checkRest fails unless the picture shows a cluster in which the last answer has arrived.
 func (p *openProgram) checkRest() {
 	p.T.Helper()
-	v := p.M.view()
+	v := p.M.Viewer.View()
 	lead := v.Node(v.Leader())
 	for _, pr := range lead.Progress {
 		n := v.Node(pr.ID)
@@ -61,12 +61,12 @@ func TestWordsAndPictureOfTheExamplesAgree(t *testing.T) {
 		for _, keys := range parts {
 			p.Press(strings.Fields(keys)...)
 			for range 1000 {
-				if p.checkWords(compared); !p.M.play.On() {
+				if p.checkWords(compared); !p.M.Player.On() {
 					break
 				}
 				p.PlayNext()
 			}
-			if !strings.Contains(p.M.status.Note, "has crashed") { // a crash pauses at once
+			if !strings.Contains(p.M.Status.Current().Note, "has crashed") { // a crash pauses at once
 				p.checkRest()
 			}
 		}
@@ -99,7 +99,7 @@ func TestTheNarratorExplainsHeartbeatsAfterTheNews(t *testing.T) {
 		p.Shows("n3 has sent heartbeats")
 		p.PlayNext()
 	}
-	if !p.M.play.On() {
-		t.Errorf("heartbeats pause the cluster at step %d", p.M.at)
+	if !p.M.Player.On() {
+		t.Errorf("heartbeats pause the cluster at step %d", p.M.Viewer.At())
 	}
 }

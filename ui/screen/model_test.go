@@ -66,7 +66,7 @@ func TestAPutReachesAllNodes(t *testing.T) {
 	s.Status("put x 1", "")
 	s.Shows("client asks", "put x=1 ▷┤")
 	s.Press("S")
-	for _, n := range s.M.view().Nodes {
+	for _, n := range s.M.Viewer.View().Nodes {
 		if v, _ := n.KV.Get("x"); v != "1" {
 			t.Errorf("%v has x=%q, want 1", n.ID, v)
 		}
@@ -124,8 +124,8 @@ func TestKeysRunCommands(t *testing.T) {
 			s := open(t, 80, 24)
 			s.Do(tt.before...)
 			s.Press(tt.keys...)
-			if got := s.M.state.Commands; len(got) == 0 || got[len(got)-1] != tt.want {
-				t.Errorf("the last command is %q, want %q; status %+v", got, tt.want, s.M.status)
+			if got := s.M.Viewer.State().Commands; len(got) == 0 || got[len(got)-1] != tt.want {
+				t.Errorf("the last command is %q, want %q; status %+v", got, tt.want, s.M.Status.Current())
 			}
 		})
 	}
@@ -137,7 +137,7 @@ func TestMessagesAreDeliveredDroppedAndDuplicated(t *testing.T) {
 	s.Do("campaign 1", "ready 1")
 	s.Press("w")
 	ids := func() (ids []int) {
-		for _, m := range s.M.view().Messages {
+		for _, m := range s.M.Viewer.View().Messages {
 			ids = append(ids, m.ID)
 		}
 		return ids
@@ -149,8 +149,8 @@ func TestMessagesAreDeliveredDroppedAndDuplicated(t *testing.T) {
 	s.Status(fmt.Sprintf("duplicate #%d", before[0]), "")
 	s.Press("d")
 	s.Status(fmt.Sprintf("deliver #%d", before[0]), "")
-	if left := ids(); len(left) != 1 || s.M.message() != left[0] {
-		t.Errorf("the messages %v are in flight and #%d is selected, want one message that is selected", left, s.M.message())
+	if left := ids(); len(left) != 1 || selectedMessage(&s.M.Viewer) != left[0] {
+		t.Errorf("the messages %v are in flight and #%d is selected, want one message that is selected", left, selectedMessage(&s.M.Viewer))
 	}
 	s.Press("d", "d")
 	s.Status("", "no message is in flight")
@@ -160,16 +160,16 @@ func TestMessagesAreDeliveredDroppedAndDuplicated(t *testing.T) {
 func TestEveryKeyOfOneMessageIsHandled(t *testing.T) {
 	s := open(t, 80, 24)
 	s.Send(screentest.Runes("TTT"))
-	if got := s.M.view().Tick; got != 3 {
+	if got := s.M.Viewer.View().Tick; got != 3 {
 		t.Errorf("three presses of T make %d ticks", got)
 	}
 	s.Send(screentest.Runes(":tick all 4"))
 	s.Press("enter")
-	if got := s.M.view().Tick; got != 7 {
+	if got := s.M.Viewer.View().Tick; got != 7 {
 		t.Errorf("a command line in one message makes %d ticks, want 4", got-3)
 	}
 	s.Send(screentest.Pasted("TTT"))
-	if got := s.M.view().Tick; got != 7 {
+	if got := s.M.Viewer.View().Tick; got != 7 {
 		t.Errorf("a pasted text makes %d ticks, as if the user had pressed keys", got-7)
 	}
 }
@@ -184,7 +184,7 @@ func TestADisabledKeySaysWhy(t *testing.T) {
 			s.Press("alt+3")
 		}
 		s.Press(keys)
-		if st := s.M.status; !st.Error || !strings.Contains(st.Note, want) {
+		if st := s.M.Status.Current(); !st.Error || !strings.Contains(st.Note, want) {
 			t.Errorf("after %s, the status is %+v, want the error %q", keys, st, want)
 		}
 	}
@@ -193,7 +193,7 @@ func TestADisabledKeySaysWhy(t *testing.T) {
 func TestTheProgramGoesOnAfterAnError(t *testing.T) {
 	s := open(t, 80, 24)
 	s.Press(":", "deliver #99", "enter")
-	if st := s.M.status; !st.Error || st.Note == "" {
+	if st := s.M.Status.Current(); !st.Error || st.Note == "" {
 		t.Errorf("the status is %+v, want an error", st)
 	}
 	s.Shows("✗")
@@ -229,7 +229,7 @@ func TestAPutWithoutALeaderIsRefused(t *testing.T) {
 	s := open(t, 80, 24)
 	s.Press("S")
 	s.Press(":", "put x 1", "enter")
-	if st := s.M.status; !st.Error || !strings.Contains(st.Note, "refused") {
+	if st := s.M.Status.Current(); !st.Error || !strings.Contains(st.Note, "refused") {
 		t.Errorf("the status is %+v, want that the put was refused", st)
 	}
 }
@@ -293,7 +293,7 @@ func TestCtrlCAlwaysQuits(t *testing.T) {
 func TestLookingAtOlderStepsChangesNothing(t *testing.T) {
 	s := open(t, 120, 40)
 	s.Press("S")
-	newest := s.M.trace.newest()
+	newest := s.M.Viewer.Newest()
 	s.Press("left", "left", "[")
 	s.Shows(fmt.Sprintf("◀ step %d of %d", newest-12, newest))
 	s.Press("right")
@@ -304,7 +304,7 @@ func TestLookingAtOlderStepsChangesNothing(t *testing.T) {
 	s.Status("goto 0", "P plays the recorded steps; a new command here starts a branch")
 	s.Press("}")
 	s.Status("goto newest", "")
-	if s.M.Past() || s.M.trace.newest() != newest || len(s.M.engine.Snapshot().State.Branches) != 1 {
+	if s.M.Viewer.Past() || s.M.Viewer.Newest() != newest || len(s.M.engine.Snapshot().State.Branches) != 1 {
 		t.Error("the session has other steps or branches than before")
 	}
 }
@@ -313,13 +313,13 @@ func TestLookingAtOlderStepsChangesNothing(t *testing.T) {
 func TestAnotherClusterClearsTheSelection(t *testing.T) {
 	s := elected(t, 80, 24)
 	s.Press("8", "up", "up")
-	if s.M.cursors[frame.EventsPane].Step == 0 {
-		t.Fatalf("%+v is selected, want an event", s.M.cursors[frame.EventsPane])
+	if s.M.Viewer.Item(frame.EventsPane).Step == 0 {
+		t.Fatalf("%+v is selected, want an event", s.M.Viewer.Item(frame.EventsPane))
 	}
 	other := open(t, 80, 24)
-	s.M.grow(other.M.trace.lab, other.M.trace.len) // as stillRunning does it
-	if got := s.M.cursors[frame.EventsPane]; got != (frame.Item{}) {
-		t.Errorf("%+v is still selected, but the other cluster has only %d steps", got, s.M.trace.len)
+	s.M.Viewer.Grow(other.M.Viewer.Lab(), other.M.Viewer.Len()) // as stillRunning does it
+	if got := s.M.Viewer.Item(frame.EventsPane); got != (frame.Item{}) {
+		t.Errorf("%+v is still selected, but the other cluster has only %d steps", got, s.M.Viewer.Len())
 	}
 }
 
@@ -328,11 +328,11 @@ func TestTheFocusGoesThroughAllPanes(t *testing.T) {
 	var seen []frame.Pane
 	for range 5 {
 		s.Press("w")
-		seen = append(seen, s.M.focus[frame.ClusterPage])
+		seen = append(seen, s.M.Viewer.Pane())
 	}
 	s.Press("W")
 	want := []frame.Pane{frame.MessagesPane, frame.FieldsPane, frame.SourcePane, frame.EventsPane, frame.NodesPane}
-	if now := s.M.focus[frame.ClusterPage]; !slices.Equal(seen, want) || now != frame.EventsPane {
+	if now := s.M.Viewer.Pane(); !slices.Equal(seen, want) || now != frame.EventsPane {
 		t.Errorf("w goes through %v, and W back to %v; want %v, and %v", seen, now, want, frame.EventsPane)
 	}
 }
@@ -341,17 +341,17 @@ func TestViewsAreShownByTheirKeys(t *testing.T) {
 	s := open(t, 120, 40)
 	for p := range frame.Pages {
 		s.Press(fmt.Sprint(int(p) + 1))
-		if s.M.page != p {
-			t.Errorf("key %d shows %v", int(p)+1, s.M.page)
+		if s.M.Viewer.Page() != p {
+			t.Errorf("key %d shows %v", int(p)+1, s.M.Viewer.Page())
 		}
 	}
 	s.Press(">")
-	if s.M.page != frame.ClusterPage {
-		t.Errorf("> goes from the last view to %v, want the first one", s.M.page)
+	if s.M.Viewer.Page() != frame.ClusterPage {
+		t.Errorf("> goes from the last view to %v, want the first one", s.M.Viewer.Page())
 	}
 	s.Press("<", "<", "z")
-	if l := scene.Layout(s.M.Frame(), 120, 40); s.M.page != frame.EventsPage || l.Panes[frame.EventsPane].H < 30 {
-		t.Errorf("< and z show the view %v with the events pane at %v, want the zoomed events", s.M.page, l.Panes[frame.EventsPane])
+	if l := scene.Layout(s.M.Frame(), 120, 40); s.M.Viewer.Page() != frame.EventsPage || l.Panes[frame.EventsPane].H < 30 {
+		t.Errorf("< and z show the view %v with the events pane at %v, want the zoomed events", s.M.Viewer.Page(), l.Panes[frame.EventsPane])
 	}
 }
 

@@ -47,9 +47,9 @@ func pick[T any](mo *monkey, values ...T) T { return values[mo.IntN(len(values))
 // tableKey returns a key of the program's table of keys. Most of the time the key belongs to the
 // place that is active: the main screen or the overlay.
 func (mo *monkey) tableKey() tea.KeyMsg {
-	b := pick(mo, mo.m.keys...)
+	b := pick(mo, mo.m.Keys.keys...)
 	for mo.IntN(8) > 0 && (b.place == onMain) != (mo.m.overlay == nil) {
-		b = pick(mo, mo.m.keys...)
+		b = pick(mo, mo.m.Keys.keys...)
 	}
 	return config.Press(pick(mo, b.keys...))
 }
@@ -124,7 +124,7 @@ func (mo *monkey) position() (x, y int) {
 	case 0:
 		return mo.IntN(6000) - 100, mo.IntN(6000) - 100
 	case 1, 2, 3:
-		if mo.m.width > 0 && mo.m.trace.len > 0 {
+		if mo.m.width > 0 && mo.m.Viewer.Len() > 0 {
 			if areas := mo.m.drawn().HitAreas; len(areas) > 0 {
 				r := pick(mo, areas...).Rect
 				return r.X, r.Y
@@ -188,7 +188,7 @@ func (mo *monkey) line() []tea.Msg {
 func (mo *monkey) completed() string {
 	line := ""
 	for range 1 + mo.IntN(4) {
-		words := command.Complete(line, mo.m.view())
+		words := command.Complete(line, mo.m.Viewer.View())
 		if len(words) == 0 {
 			break
 		}
@@ -210,5 +210,5 @@ func (mo *monkey) other() tea.Msg {
 		}
 		return pick[tea.Msg](mo, tea.FocusMsg{}, tea.BlurMsg{}, struct{}{})
 	}
-	return mo.m.play.Due(mo.m.playSteps)
+	return mo.m.Player.Due(mo.m.playSteps)
 }

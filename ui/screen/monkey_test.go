@@ -140,12 +140,12 @@ func (c *coverage) add(m *Model) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.count["screens"]++
-	c.count["view "+m.page.String()]++
+	c.count["view "+m.Viewer.Page().String()]++
 	c.count[fmt.Sprintf("overlay %T", m.overlay)]++
 	for state, reached := range map[string]bool{
-		"an older step": m.Past(), "a branch": len(m.state.Branches) > 1, "a zoomed pane": m.zoom, "playing": m.play.On(),
-		"a running command": m.running != nil, "a violation": m.violation() != nil, "an error": m.status.Error,
-		"the largest size": m.width == maxWidth && m.height == maxHeight, "the smallest size": m.width == 1 && m.height == 1,
+		"an older step": m.Viewer.Past(), "a branch": len(m.Viewer.State().Branches) > 1, "a zoomed pane": m.Viewer.Zoomed(), "playing": m.Player.On(),
+		"a running command": m.running != nil, "a violation": violation(&m.Viewer) != nil, "an error": m.Status.Current().Error,
+		"the largest size": m.width == frame.MaxWidth && m.height == frame.MaxHeight, "the smallest size": m.width == 1 && m.height == 1,
 	} {
 		if reached {
 			c.count[state]++

@@ -14,7 +14,7 @@ import (
 const wheelRows = 3
 
 func (m *Model) mouse(e tea.MouseMsg) {
-	if m.width == 0 || m.trace.len == 0 || m.Layout().TooSmall {
+	if m.width == 0 || m.Viewer.Len() == 0 || m.Layout().TooSmall {
 		return
 	}
 	switch {
@@ -57,7 +57,7 @@ func (m *Model) wheel(e tea.MouseMsg, by int) {
 // scrollEvents scrolls the list of events. The list scrolls only with its cursor, so scrollEvents
 // puts the cursor at the edge of the pane and moves it from there.
 func (m *Model) scrollEvents(by int) {
-	if m.isTable(frame.EventsPane) {
+	if m.Viewer.IsTable(frame.EventsPane) {
 		moveInTable(m, by)
 		return
 	}
@@ -69,8 +69,8 @@ func (m *Model) scrollEvents(by int) {
 		}
 	}
 	if edge.Kind == frame.Event {
-		m.tops = f.Tops
-		m.cursors[frame.EventsPane] = edge
+		keepTops(&m.Viewer, f.Tops)
+		m.Viewer.Select(frame.EventsPane, edge)
 		m.moveCursor(frame.EventsPane, by)
 	}
 }
@@ -91,7 +91,7 @@ func (m *Model) clickOverlay(x, y int) {
 
 // pressInOverlay gives the key of an action to the overlay.
 func pressInOverlay(m *Model, action string) {
-	if b := m.named(action); b != nil && len(b.keys) > 0 {
+	if b := m.Keys.named(action); b != nil && len(b.keys) > 0 {
 		m.overlay.key(m, config.Press(b.keys[0]))
 	}
 }
@@ -108,18 +108,18 @@ func (m *Model) click(x, y int) {
 	case s == nil:
 		l := m.Layout()
 		if p := l.At(x, y); p != frame.NoPane && p != frame.TimelinePane {
-			m.focus[m.page] = p
+			m.Viewer.Focus(p)
 		}
 	case s.Item.Kind == frame.Tab:
 		m.chooseView(frame.Page(s.Item.Number))
 	case s.Item.Kind == frame.Press:
-		if b := m.named(s.Item.Name); b != nil {
+		if b := m.Keys.named(s.Item.Name); b != nil {
 			b.perform(m)
 		}
 	case f.Walk != nil && s.ClickOnly:
 		m.openRecorded(s.Item)
 	case s.Pane == frame.TimelinePane && m.running != nil:
-		m.ShowError(WhyBusy(m))
+		m.Status.ShowError(WhyBusy(m))
 	case s.Pane == frame.TimelinePane:
 		m.dragged = slices.DeleteFunc(slices.Clone(f.HitAreas), func(a frame.HitArea) bool { return a.Pane != frame.TimelinePane || a.Rect.Empty() })
 		m.drag(x)
@@ -132,12 +132,12 @@ func (m *Model) click(x, y int) {
 
 // clickItem selects an item of a pane, or opens it if it is selected already.
 func (m *Model) clickItem(f *frame.Frame, s *frame.HitArea, x, y int) {
-	again := m.pane() == s.Pane && m.cursor(s.Pane) == s.Item
+	again := m.Viewer.Pane() == s.Pane && m.Viewer.Cursor(s.Pane) == s.Item
 	m.holdRows(f, s.Item)
-	if isOfReady := s.Pane == frame.FieldsPane && s.Item.Kind != frame.Node; isOfReady && !m.exact.isOpen {
-		m.ShowTicks(false)
+	if isOfReady := s.Pane == frame.FieldsPane && s.Item.Kind != frame.Node; isOfReady && !m.Viewer.HasExact() {
+		m.Viewer.ShowTicks(false)
 	}
-	m.focus[m.page] = s.Pane
+	m.Viewer.Focus(s.Pane)
 	m.choose(s.Pane, s.Item)
 	if m.hasLoopKeys() && callOf(s.Item) != view.NoStage { // the user may drag it, or has missed a row with a finger
 		m.draggedRow, m.editor.Held = y, true
@@ -166,7 +166,7 @@ func (m *Model) drag(x int) {
 			step = a.Item.Step
 		}
 	}
-	if step = min(max(step, m.drawn().Oldest), m.trace.newest()); step != m.at {
+	if step = min(max(step, m.drawn().Oldest), m.Viewer.Newest()); step != m.Viewer.At() {
 		m.lookAt(step)
 	}
 }

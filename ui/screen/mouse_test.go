@@ -16,11 +16,11 @@ func TestAClickChoosesAMenuItem(t *testing.T) {
 	if s.M.overlay != nil {
 		t.Error("the menu is still open")
 	}
-	steps := s.M.trace.len
+	steps := s.M.Viewer.Len()
 	s.Press("f")
 	s.Click("crash n2 now")
-	if s.M.overlay == nil || s.M.trace.len != steps || s.M.Frame().Dialog.Note != "it is down" {
-		t.Errorf("a click chooses an item that is disabled, because n2 is down: status %+v", s.M.status)
+	if s.M.overlay == nil || s.M.Viewer.Len() != steps || s.M.Frame().Dialog.Note != "it is down" {
+		t.Errorf("a click chooses an item that is disabled, because n2 is down: status %+v", s.M.Status.Current())
 	}
 	s.Press("end") // the note has covered the last items
 	s.Click("make n2 break a rule")
@@ -52,10 +52,10 @@ func TestAClickBesideAnOverlayClosesIt(t *testing.T) {
 		if s.M.overlay == nil {
 			t.Errorf("%s: a click on the border of the overlay closes it", keys)
 		}
-		page := s.M.page
+		page := s.M.Viewer.Page()
 		s.ClickAt(79, 0)
-		if s.M.overlay != nil || s.M.page != page {
-			t.Errorf("%s: after a click beside the overlay, %T is open on view %v, want none on %v", keys, s.M.overlay, s.M.page, page)
+		if s.M.overlay != nil || s.M.Viewer.Page() != page {
+			t.Errorf("%s: after a click beside the overlay, %T is open on view %v, want none on %v", keys, s.M.overlay, s.M.Viewer.Page(), page)
 		}
 	}
 }
@@ -106,8 +106,8 @@ func TestTheWheelScrollsADialog(t *testing.T) {
 func TestASecondClickOpensTheInspector(t *testing.T) {
 	s := elected(t, 120, 40)
 	s.Click("n2 ▪ follower")
-	if s.M.selected != 2 || s.M.overlay != nil {
-		t.Fatalf("after the first click, %v is selected and %T is open; want n2 and no overlay", s.M.selected, s.M.overlay)
+	if s.M.Viewer.Selected() != 2 || s.M.overlay != nil {
+		t.Fatalf("after the first click, %v is selected and %T is open; want n2 and no overlay", s.M.Viewer.Selected(), s.M.overlay)
 	}
 	s.Click("n2 ▪ follower")
 	if s.M.overlay == nil {
@@ -118,22 +118,22 @@ func TestASecondClickOpensTheInspector(t *testing.T) {
 // The bottom line, the title of a zoomed pane and the header show keys that can be clicked.
 func TestAClickOnAKeyPressesIt(t *testing.T) {
 	s := elected(t, 120, 40)
-	before := s.M.trace.newest()
+	before := s.M.Viewer.Newest()
 	s.ClickAt(s.FindItem(frame.Item{Kind: frame.Press, Name: "step"}))
-	if s.M.trace.newest() != before+1 {
-		t.Errorf("a click on space makes %d steps, want 1", s.M.trace.newest()-before)
+	if s.M.Viewer.Newest() != before+1 {
+		t.Errorf("a click on space makes %d steps, want 1", s.M.Viewer.Newest()-before)
 	}
 	s.ClickAt(s.FindItem(frame.Item{Kind: frame.Press, Name: "put"}))
 	s.Shows("╭── put ─", "esc close")
 	s.Press("esc", "z")
 	s.Shows("z all panes")
 	s.ClickAt(s.FindItem(frame.Item{Kind: frame.Press, Name: "zoom"}))
-	if s.M.zoom {
+	if s.M.Viewer.Zoomed() {
 		t.Error("the pane is still zoomed after a click on z")
 	}
 	s.ClickAt(s.FindItem(frame.Item{Kind: frame.Tab, Number: uint64(frame.EventsPage)}))
-	if s.M.page != frame.EventsPage {
-		t.Errorf("a click on the tab of the events shows the view %v", s.M.page)
+	if s.M.Viewer.Page() != frame.EventsPage {
+		t.Errorf("a click on the tab of the events shows the view %v", s.M.Viewer.Page())
 	}
 	s.ClickAt(s.FindItem(frame.Item{Kind: frame.Press, Name: "help"}))
 	s.Shows("╭── help ─", "keys to begin with")
@@ -162,7 +162,7 @@ func TestAClickBesideTheItemsMovesTheFocus(t *testing.T) {
 	s := open(t, 80, 24)
 	network := s.M.Layout().Panes[frame.MessagesPane]
 	s.ClickAt(network.X+1, network.Y+1)
-	if got := s.M.pane(); got != frame.MessagesPane {
+	if got := s.M.Viewer.Pane(); got != frame.MessagesPane {
 		t.Errorf("the pane %v has the focus, want the messages", got)
 	}
 	s.Press("down")

@@ -23,9 +23,9 @@ func TestPlayingStopsAtTheSameStepAtEachSpeed(t *testing.T) {
 		var stops []string
 		for _, keys := range []string{"enter", "m a P", "c P", "R P"} {
 			p.Press(strings.Fields(keys)...)
-			p.M.play.Speed, _ = player.ParseSpeed(times)
+			p.M.Player.Speed, _ = player.ParseSpeed(times)
 			p.PlayToTheEnd()
-			stops = append(stops, fmt.Sprint(p.M.at, p.M.selected, p.M.status.Note))
+			stops = append(stops, fmt.Sprint(p.M.Viewer.At(), p.M.Viewer.Selected(), p.M.Status.Current().Note))
 		}
 		if want == nil {
 			want = stops
@@ -81,11 +81,11 @@ func TestTheReadyOfATickLooksAsWhenItWasDone(t *testing.T) {
 				continue
 			}
 			got, steps := fields(s), s.M.Frame().Ready
-			s.M.ShowTicks(false)
+			s.M.Viewer.ShowTicks(false)
 			s.Do(fmt.Sprint("goto ", steps[len(steps)-1].Step))
-			if want := fields(s); !s.M.node().ReadyWaiting && !slices.Equal(got, want) {
+			if want := fields(s); !s.M.Viewer.Node().ReadyWaiting && !slices.Equal(got, want) {
 				t.Errorf("seed %d, %s: the box has\n%s\nwant\n%s", seed+1, script, strings.Join(got, "\n"), strings.Join(want, "\n"))
-			} else if len(got) > 0 && !s.M.node().ReadyWaiting {
+			} else if len(got) > 0 && !s.M.Viewer.Node().ReadyWaiting {
 				compared++
 			}
 			s.Press("}")
@@ -119,8 +119,8 @@ func TestTheCaptionNamesAnExperimentThatTheUserHasNotSeen(t *testing.T) {
 	for _, c := range [][2]string{{"enter", "or f and then S for a snapshot."}, {"f S P", "or m to add a member."}, {"m a P", "or H for more examples"}} {
 		p.Press(strings.Fields(c[0])...)
 		p.PlayToTheEnd()
-		if !strings.Contains(p.M.status.Note, c[1]) {
-			t.Errorf("after %s, the caption is %q, want %q", c[0], p.M.status.Note, c[1])
+		if !strings.Contains(p.M.Status.Current().Note, c[1]) {
+			t.Errorf("after %s, the caption is %q, want %q", c[0], p.M.Status.Current().Note, c[1])
 		}
 	}
 }
@@ -132,9 +132,9 @@ func TestTheBottomLineOfStepByHandHasTheWayBack(t *testing.T) {
 	p.Shows("space step  ← back  p put  m members")
 	p.Press(".", ".", ".")
 	p.Shows(". tick  , back  ) next Ready  p put  m members  c crash n1")
-	tick := p.M.view().Tick
-	if p.Press(","); p.M.view().Tick != tick-1 {
-		t.Errorf("the key goes from tick %d to %d", tick, p.M.view().Tick)
+	tick := p.M.Viewer.View().Tick
+	if p.Press(","); p.M.Viewer.View().Tick != tick-1 {
+		t.Errorf("the key goes from tick %d to %d", tick, p.M.Viewer.View().Tick)
 	}
 	p.Shows(", back")
 	p.Lacks("← back")
@@ -147,7 +147,7 @@ func TestTheKeysOnTheScreenLeadToARefusedMessage(t *testing.T) {
 	p.Press("esc", "b", "n")
 	p.Shows("b f runs to it; to cause one, first add a")
 	p.Press("m", "enter", "b", "f")
-	if !p.M.status.Paused || !strings.Contains(p.M.status.Note, "breakpoint 1") {
+	if !p.M.Status.Current().Paused || !strings.Contains(p.M.Status.Current().Note, "breakpoint 1") {
 		t.Errorf("the cluster has not stopped at the refusal:\n%s", p.M.View())
 	}
 }
@@ -158,8 +158,8 @@ func TestTheShortWordsOfDelveAndVimRunTheirCommands(t *testing.T) {
 		{"until leader", "until leader != 0"}, {"b commit", "breakpoint commit"}, {"c", "continue"}, {"n", "next"}, {"s", "step"},
 		{"p leader", "print leader"}, {"rw", "rewind"}, {"clearall", "clear"}, {"12", "goto 12"}, {"u", "undo"},
 	} {
-		if s.Enter(c[0]); s.M.status.Line != c[1] || s.M.status.Error {
-			t.Errorf("%s has the status %+v, want the command %s", c[0], s.M.status, c[1])
+		if s.Enter(c[0]); s.M.Status.Current().Line != c[1] || s.M.Status.Current().Error {
+			t.Errorf("%s has the status %+v, want the command %s", c[0], s.M.Status.Current(), c[1])
 		}
 	}
 	s.Press("n")

@@ -30,35 +30,35 @@ var promises = map[keyaction.ID]struct {
 	kept func(m *Model, before *view.View) bool
 }{
 	keyaction.NextTick: {nil, func(m *Model, before *view.View) bool {
-		isAtRest := !slices.ContainsFunc(m.view().Nodes, func(n *view.Node) bool { return n.ReadyWaiting || n.Ready != nil })
-		return m.at > before.Step && m.view().Tick <= before.Tick+1 && isAtRest
+		isAtRest := !slices.ContainsFunc(m.Viewer.View().Nodes, func(n *view.Node) bool { return n.ReadyWaiting || n.Ready != nil })
+		return m.Viewer.At() > before.Step && m.Viewer.View().Tick <= before.Tick+1 && isAtRest
 	}},
 	keyaction.NextReady: {nil, hasTakenReady},
-	keyaction.Step:      {nil, func(m *Model, before *view.View) bool { return m.at == before.Step+1 }},
-	keyaction.Play:      {[]string{"P"}, func(m *Model, before *view.View) bool { return m.at > before.Step }},
+	keyaction.Step:      {nil, func(m *Model, before *view.View) bool { return m.Viewer.At() == before.Step+1 }},
+	keyaction.Play:      {[]string{"P"}, func(m *Model, before *view.View) bool { return m.Viewer.At() > before.Step }},
 	keyaction.Put:       {[]string{"enter", "enter"}, func(m *Model, before *view.View) bool { return hasAccepted(m, before, view.Proposed) }},
 	keyaction.Members:   {[]string{"enter"}, func(m *Model, before *view.View) bool { return hasAccepted(m, before, view.ConfigProposed) }},
 	keyaction.Crash:     {nil, func(m *Model, before *view.View) bool { return hasAccepted(m, before, view.Crashed) }},
 	keyaction.Restart:   {nil, func(m *Model, before *view.View) bool { return hasAccepted(m, before, view.Started) }},
-	keyaction.Back:      {nil, func(m *Model, before *view.View) bool { return m.at == before.Step-1 }},
-	keyaction.FirstStep: {nil, func(m *Model, _ *view.View) bool { return m.at == 0 }},
-	keyaction.Newest:    {nil, func(m *Model, _ *view.View) bool { return !m.Past() }},
-	keyaction.NextNode:  {nil, func(m *Model, _ *view.View) bool { return !m.status.Error }},
-	keyaction.Undo:      {nil, func(m *Model, before *view.View) bool { return m.at < before.Step }},
+	keyaction.Back:      {nil, func(m *Model, before *view.View) bool { return m.Viewer.At() == before.Step-1 }},
+	keyaction.FirstStep: {nil, func(m *Model, _ *view.View) bool { return m.Viewer.At() == 0 }},
+	keyaction.Newest:    {nil, func(m *Model, _ *view.View) bool { return !m.Viewer.Past() }},
+	keyaction.NextNode:  {nil, func(m *Model, _ *view.View) bool { return !m.Status.Current().Error }},
+	keyaction.Undo:      {nil, func(m *Model, before *view.View) bool { return m.Viewer.At() < before.Step }},
 
 	keyaction.Faults:     {nil, func(m *Model, _ *view.View) bool { return m.overlay != nil }},
 	keyaction.HomeScreen: {nil, func(m *Model, _ *view.View) bool { return m.AtHome() }},
 }
 
 func hasAccepted(m *Model, before *view.View, kind view.EventKind) bool {
-	step, e := m.trace.kept.Last(m.at, func(_ int, e *view.Event) bool { return e.Kind == kind })
-	return e != nil && step > before.Step && !m.status.Error
+	step, e := m.Viewer.Kept().Last(m.Viewer.At(), func(_ int, e *view.Event) bool { return e.Kind == kind })
+	return e != nil && step > before.Step && !m.Status.Current().Error
 }
 
 // keysIn returns the actions whose keys a text names. The h of "f and then h" belongs to a menu.
 func (s *screen) keysIn(text string) (ids []keyaction.ID) {
 	for _, match := range namedKey.FindAllStringSubmatch(text, -1) {
-		if b := s.M.binding(func(b *binding) bool { return b.place == onMain && s.M.KeyOf(b.id) == match[1] }); b != nil && b.id != keyaction.Leave {
+		if b := s.M.Keys.binding(func(b *binding) bool { return b.place == onMain && s.M.Keys.Of(b.id) == match[1] }); b != nil && b.id != keyaction.Leave {
 			ids = append(ids, b.id)
 		}
 	}
@@ -67,9 +67,9 @@ func (s *screen) keysIn(text string) (ids []keyaction.ID) {
 
 func (s *screen) offeredKeys() (ids []keyaction.ID) {
 	for _, h := range s.M.Frame().Keys {
-		ids = append(ids, s.M.named(h.Action).id)
+		ids = append(ids, s.M.Keys.named(h.Action).id)
 	}
-	for _, id := range s.keysIn(s.M.status.Note) {
+	for _, id := range s.keysIn(s.M.Status.Current().Note) {
 		if !slices.Contains(ids, id) {
 			ids = append(ids, id)
 		}
@@ -83,12 +83,12 @@ func (s *screen) keeps(id keyaction.ID) (kept bool, hint string) {
 	if !isKnown {
 		s.T.Fatalf("the offered key %v has no promise:\n%s", id, s.M.View())
 	}
-	before := s.M.view()
-	s.Press(slices.Concat(s.M.row(id).firstKey(), promise.then)...)
+	before := s.M.Viewer.View()
+	s.Press(slices.Concat(s.M.Keys.row(id).firstKey(), promise.then)...)
 	if d := s.M.Frame().Dialog; id == keyaction.Members && d != nil && d.Menu[d.Chosen].Key == "w" { // it offers to wait
 		s.Press("enter")
 	}
-	kept, hint = promise.kept(s.M, before), s.M.status.Note
+	kept, hint = promise.kept(s.M, before), s.M.Status.Current().Note
 	if d := s.M.Frame().Dialog; d != nil {
 		hint, _ = spokenDialog(d)
 		hint += " " + d.Note
@@ -101,13 +101,13 @@ func (s *screen) keeps(id keyaction.ID) (kept bool, hint string) {
 
 // keepPressing presses a key while the screen offers it. If it ever does not do what it says, it must name a key that does.
 func (s *screen) keepPressing(id keyaction.ID) {
-	for i := 0; i < 25 && slices.Contains(s.offeredKeys(), id) && len(s.M.view().Nodes) < view.MaxNodes; i++ {
+	for i := 0; i < 25 && slices.Contains(s.offeredKeys(), id) && len(s.M.Viewer.View().Nodes) < view.MaxNodes; i++ {
 		kept, hint := s.keeps(id)
 		if kept {
 			continue
 		}
 		if selection := namedSelection.FindStringSubmatch(hint); selection != nil {
-			for i := 0; i < view.MaxNodes && s.M.selected.String() != selection[1]; i++ {
+			for i := 0; i < view.MaxNodes && s.M.Viewer.Selected().String() != selection[1]; i++ {
 				s.Press(selection[2])
 			}
 		}
@@ -132,7 +132,7 @@ func TestEachOfferedKeyDoesWhatItSaysOrNamesAKeyThatDoes(t *testing.T) {
 					return s
 				}
 				s := reach()
-				if !s.M.Past() {
+				if !s.M.Viewer.Past() {
 					s.Shows("p put  m members")
 				}
 				for _, id := range s.offeredKeys() {
@@ -154,7 +154,7 @@ func TestARequestWithoutALeaderOffersToRunFirst(t *testing.T) {
 		s = openToTick(t, cluster)
 		s.Press("m", "right", "r")
 		s.isAtTick(0, 0)
-		if s.Press("enter"); s.M.view().Leader() == 2 { // the menu then asks
+		if s.Press("enter"); s.M.Viewer.View().Leader() == 2 { // the menu then asks
 			s.Press("2")
 		}
 		s.Status("remove 2", "")
@@ -187,7 +187,7 @@ func TestAKeyThatARefusalNamesWorksInItsDialog(t *testing.T) {
 	s.Resize(60, 24)
 	s.Enter("add 5")
 	s.Shows("esc close")
-	if s.Press("P"); !s.M.Plays() || s.M.overlay != nil {
+	if s.Press("P"); !s.M.Player.On() || s.M.overlay != nil {
 		t.Errorf("the cluster does not play:\n%s", s.M.View())
 	}
 }
@@ -220,8 +220,8 @@ func TestAKeyOfAnotherKindOfSessionNamesAWayOn(t *testing.T) {
 // hasTakenReady reports whether a key has gone to a Ready with work, to one that was waiting, or from one with only
 // heartbeats to the next one of that tick.
 func hasTakenReady(m *Model, before *view.View) bool {
-	step := m.Step(m.at)
+	step := m.Viewer.Step(m.Viewer.At())
 	wasWaiting := step.Kind == view.KindTake && before.Node(step.Node) != nil && before.Node(step.Node).ReadyWaiting
-	followsHeartbeats := step.Kind == view.KindTake && step.Tick == before.Tick && takesHeartbeats(m.Step(before.Step))
-	return m.at > before.Step && (step.NewReady() != nil || wasWaiting || followsHeartbeats)
+	followsHeartbeats := step.Kind == view.KindTake && step.Tick == before.Tick && takesHeartbeats(m.Viewer.Step(before.Step))
+	return m.Viewer.At() > before.Step && (step.NewReady() != nil || wasWaiting || followsHeartbeats)
 }

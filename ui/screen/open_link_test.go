@@ -26,7 +26,7 @@ func (p *openProgram) shared() string {
 	p.Enter("share")
 	dialog, ok := p.M.overlay.(*pager)
 	if !ok {
-		p.T.Fatalf("no link: %s", p.M.status.Note)
+		p.T.Fatalf("no link: %s", p.M.Status.Current().Note)
 	}
 	return dialog.Text
 }
@@ -56,7 +56,7 @@ func TestAPastedLinkOpensUnlessItIsPartOfACommand(t *testing.T) {
 	p.Press("esc")
 	p.Paste("<" + address + ">\n")
 	if p.M.example() != exampleNamed("put") {
-		t.Errorf("the example is not open: %s", p.M.status.Note)
+		t.Errorf("the example is not open: %s", p.M.Status.Current().Note)
 	}
 }
 
@@ -64,8 +64,8 @@ func TestALinkedExampleWaitsIfMotionIsOff(t *testing.T) {
 	p := openAtHome(t, 120, 40)
 	p.M.appearance.NoMotion = true
 	p.Enter("open " + testPage + "#v=3&example=put")
-	if p.M.example() == nil || p.M.play.On() {
-		t.Errorf("the example plays, or is not open: %s", p.M.status.Note)
+	if p.M.example() == nil || p.M.Player.On() {
+		t.Errorf("the example plays, or is not open: %s", p.M.Status.Current().Note)
 	}
 	p.Shows("Press ) for the next Ready")
 }
@@ -77,12 +77,12 @@ func TestOpenKnowsAFolderOfLessonsAndAScriptWithTxt(t *testing.T) {
 	})
 	p := openAtHome(t, 120, 40)
 	p.Enter("open logs")
-	if p.M.mode.Lesson() != nil || strings.Contains(p.M.status.Note, "front matter") {
-		t.Errorf("a folder with other Markdown counts as lessons: %s", p.M.status.Note)
+	if p.M.mode.Lesson() != nil || strings.Contains(p.M.Status.Current().Note, "front matter") {
+		t.Errorf("a folder with other Markdown counts as lessons: %s", p.M.Status.Current().Note)
 	}
 	p.Enter("open election")
 	if w := p.M.mode.Lesson(); w == nil || w.Lesson.Name != "a" || w.Next() == nil {
-		t.Errorf("the lessons are not open: %s", p.M.status.Note)
+		t.Errorf("the lessons are not open: %s", p.M.Status.Current().Note)
 	}
 	p.Enter("open s.raft.txt")
 	p.Shows(" step 7  ")
@@ -91,13 +91,14 @@ func TestOpenKnowsAFolderOfLessonsAndAScriptWithTxt(t *testing.T) {
 func TestALinkOpensTheSameScreenAndItsUserCanSave(t *testing.T) {
 	p := openAtHome(t, 120, 40)
 	p.Enter("until leader != 0", "put x 值", "step 5000", "goto 40") // a guest keeps fewer steps
-	p.M.page, p.M.selected = frame.LogsPage, 2
+	p.M.Viewer.SetPage(frame.LogsPage)
+	p.M.Viewer.MoveFrame(2)
 	want, _ := p.M.engine.Saved()
 	other := openAtHome(t, 120, 40)
 	other.Enter("open " + p.shared())
 	other.Shows("opened from a link; the replay ended in the same state")
-	if m := other.M; m.at != 40 || m.page != frame.LogsPage || m.selected != 2 || m.pinned {
-		t.Errorf("step %d, view %v, node %v, pinned %v", m.at, m.page, m.selected, m.pinned)
+	if m := other.M; m.Viewer.At() != 40 || m.Viewer.Page() != frame.LogsPage || m.Viewer.Selected() != 2 || m.Viewer.Choice().Pinned {
+		t.Errorf("step %d, view %v, node %v, pinned %v", m.Viewer.At(), m.Viewer.Page(), m.Viewer.Selected(), m.Viewer.Choice().Pinned)
 	}
 	file := filepath.Join(t.TempDir(), "s.raft")
 	other.Enter("save " + command.Quote(file))
@@ -159,9 +160,9 @@ func TestABadLinkGetsOneLine(t *testing.T) {
 		{sessionLink("put x " + strings.Repeat("a", 1000)), "1000 are allowed"},
 		{sessionLink("run 100000"), "at most 50000 steps"},
 	} {
-		p.M.status = frame.Status{}
+		p.M.Status.Clear()
 		p.Enter("open " + testPage + "#" + c[0])
-		note := p.M.status.Note
+		note := p.M.Status.Current().Note
 		if len(p.All()) != 1 || !strings.HasPrefix(note, "bad link: ") || !strings.Contains(note, c[1]) || strings.ContainsAny(note, "\n\x1b") {
 			t.Errorf("%s: %d screens, %q; want %q", c[0], len(p.All()), note, c[1])
 		}
@@ -190,7 +191,7 @@ func TestALinkLeavesNoCommandWithAFile(t *testing.T) {
 func TestReplaysOfALinkMakeNoFurtherSteps(t *testing.T) {
 	p := openAtHome(t, 120, 40)
 	p.Enter("open "+testPage+"#"+sessionLink("first 20 run 100000"), "undo", "redo", "fork again")
-	if b := p.M.state.Branch; b.Name != "again" || b.Newest != 20 {
+	if b := p.M.Viewer.State().Branch; b.Name != "again" || b.Newest != 20 {
 		t.Errorf("%+v", b)
 	}
 }

@@ -53,8 +53,8 @@ func (recordedMode) Traits() Traits {
 }
 
 func (r recordedMode) Update(m *Model, _ tea.Msg) {
-	if m.page == frame.DiskPage {
-		m.known.finding = finding{lab: m.trace.lab, disk: r.filesOf(m.selected, m.trace.newest())}
+	if m.Viewer.Page() == frame.DiskPage {
+		m.lookups.finding = finding{lab: m.Viewer.Lab(), disk: r.filesOf(m.Viewer.Selected(), m.Viewer.Newest())}
 	}
 }
 
@@ -68,7 +68,7 @@ func (recordedMode) WayBack(*Model) Action { return nil }
 
 func (recordedMode) WhyFixed(m *Model) string {
 	if whyNoRepair(m) == "" {
-		return m.F("this is a recording, which cannot be changed; %s starts a lab from copies of its data directories", m.KeyOf(keyaction.Repair))
+		return m.F("this is a recording, which cannot be changed; %s starts a lab from copies of its data directories", m.Keys.Of(keyaction.Repair))
 	}
 	return m.T("this is a recording, which cannot be changed")
 }
@@ -83,7 +83,7 @@ func (r recordedMode) Close() error {
 // tryRepair opens the screen of a lab that starts from copies of the data directories.
 func tryRepair(m *Model) {
 	m.prepare(m.T("lab"), func(context.Context) (Options, error) {
-		on, err := m.recording.report.Lab()
+		on, err := m.Viewer.Report().Lab()
 		return Options{Session: on}, err
 	})
 }
@@ -91,9 +91,9 @@ func tryRepair(m *Model) {
 // whyNoRepair returns why no lab can start from the files of the recording, "" if one can.
 func whyNoRepair(m *Model) string {
 	switch {
-	case !m.recorded():
+	case !m.Viewer.Recorded():
 		return m.T("this key starts a lab from the files of a real cluster, after raftviz open DIR")
-	case !m.recording.report.HasData():
+	case !m.Viewer.Report().HasData():
 		return m.T("a lab needs data directories, and none was opened")
 	}
 	return ""
@@ -106,33 +106,35 @@ func (r *Recording) model(palette *grid.Palette) *Model {
 		first = fmt.Sprintf("goto %d", r.report.Steps[0])
 	}
 	m := newModel(r.session, palette, first)
-	m.mode, m.recording = recordedMode{Recording: r}, r
-	m.page, m.hidden = frame.ReportPage, keyaction.View(frame.InsidePage)
+	m.mode, m.Keys.hidden = recordedMode{Recording: r}, keyaction.View(frame.InsidePage)
+	m.Viewer.ShowReport(r.report)
 	return m
 }
 
 // openReported shows what is selected in the report: the steps of an incident, or the text of a log line.
 func openReported(m *Model) {
-	t := m.cursor(frame.ReportPane)
-	if len(m.recording.report.Steps) == 0 {
-		m.ShowError(m.T("the report has no incident"))
+	t := m.Viewer.Cursor(frame.ReportPane)
+	if len(m.Viewer.Report().Steps) == 0 {
+		m.Status.ShowError(m.T("the report has no incident"))
 		return
 	}
 	switch t.Kind {
 	case frame.Incident, frame.ReportRow:
 		m.lookAt(t.Step)
-		m.page, m.zoom = frame.SpaceTimePage, false
+		m.Viewer.SetPage(frame.SpaceTimePage)
+		m.Viewer.Zoom(false)
 	case frame.Source:
 		i, _ := strconv.Atoi(t.Name)
-		place := m.recording.report.Sources(int(t.Number))[i]
+		place := m.Viewer.Report().Sources(int(t.Number))[i]
 		if place.Line == 0 { // a data directory has records instead of lines
-			m.lookAt(m.recording.report.Steps[t.Number])
-			m.page, m.zoom = frame.LogsPage, false
+			m.lookAt(m.Viewer.Report().Steps[t.Number])
+			m.Viewer.SetPage(frame.LogsPage)
+			m.Viewer.Zoom(false)
 			return
 		}
-		text, err := m.recording.report.Line(place)
+		text, err := m.Viewer.Report().Line(place)
 		if err != nil {
-			m.ShowError(m.Say(err))
+			m.Status.ShowError(m.Say(err))
 			return
 		}
 		m.OpenText(place.String(), text)
@@ -140,26 +142,26 @@ func openReported(m *Model) {
 }
 
 // reportHint returns what openReported does with the selected item.
-func (v *viewer) reportHint() string {
-	if v.cursor(frame.ReportPane).Kind == frame.Source {
-		return v.language.Within("key", "show the line")
+func (m *Model) reportHint() string {
+	if m.Viewer.Cursor(frame.ReportPane).Kind == frame.Source {
+		return m.Within("key", "show the line")
 	}
-	return v.language.Within("key", "show it step by step")
+	return m.Within("key", "show it step by step")
 }
 
 func showReport(m *Model) { m.showView(frame.ReportPage) }
 
 // whyNoReport returns why there is no report, "" if there is one.
 func whyNoReport(m *Model) string {
-	return Unless(m.recorded(), m.T("only recordings of real clusters have a report"))
+	return Unless(m.Viewer.Recorded(), m.T("only recordings of real clusters have a report"))
 }
 
 // Start shows in the status row how to go from the report to the steps and back.
 func (r recordedMode) Start(m *Model, lines []string) {
 	m.Begin(lines[0], func(Outcome) {
-		m.status = frame.Status{}
+		m.Status.Clear()
 		if len(r.report.Steps) > 0 {
-			m.status.Note = m.F("%s shows the incident step by step, %s shows the report again", m.KeyOf(keyaction.Inspect), m.KeyOf(keyaction.View(frame.ReportPage)))
+			m.Status.SetNote(m.F("%s shows the incident step by step, %s shows the report again", m.Keys.Of(keyaction.Inspect), m.Keys.Of(keyaction.View(frame.ReportPage))))
 		}
 	})
 }

@@ -73,7 +73,7 @@ func TestRecordings(t *testing.T) {
 			s := openIncident(t, size[0], size[1], tt.paths...)
 			for _, p := range tt.pages {
 				t.Run(fmt.Sprintf("%s/%v/%dx%d", tt.name, p, size[0], size[1]), func(t *testing.T) {
-					s.Press(s.M.KeyOf(keyaction.View(p)))
+					s.Press(s.M.Keys.Of(keyaction.View(p)))
 					golden.RequireEqual(t, visible(s.M.View()))
 				})
 			}
@@ -100,7 +100,7 @@ func openLab(t *testing.T, w, h int, incident string) *screen {
 	recording := openIncident(t, w, h, incident)
 	recording.Press("L")
 	if recording.M.wants == nil {
-		t.Fatal("L does not start a lab: ", recording.M.status.Note)
+		t.Fatal("L does not start a lab: ", recording.M.Status.Current().Note)
 	}
 	s := newScreen(t, recording.M.wants.Session, "")
 	s.Send(tea.WindowSizeMsg{Width: w, Height: h})
@@ -144,10 +144,10 @@ func TestTheEndOfTheReportCanBeReached(t *testing.T) {
 func TestEscapeGoesFromAnIncidentBackToTheReport(t *testing.T) {
 	s := openIncident(t, 80, 24, "data-lost")
 	s.Press("enter")
-	at := s.M.at
+	at := s.M.Viewer.At()
 	for range 4 {
-		if s.Press("esc"); s.M.at != at {
-			t.Fatalf("esc goes from step %d to %d", at, s.M.at)
+		if s.Press("esc"); s.M.Viewer.At() != at {
+			t.Fatalf("esc goes from step %d to %d", at, s.M.Viewer.At())
 		}
 	}
 	s.Shows("alpha panicked at 10:16:40")
@@ -185,15 +185,15 @@ func TestEveryIncidentCanBeShown(t *testing.T) {
 
 func TestKeysThatActSayThatARecordingCannotBeChanged(t *testing.T) {
 	s := openIncident(t, 120, 40, "stalled-leader/alpha.log", "stalled-leader/beta.log", "stalled-leader/gamma.log")
-	before := s.M.at
+	before := s.M.Viewer.At()
 	for _, key := range []string{"p", "c", "T", "S", "C", "u", "R", "m", "f"} {
 		s.Press(key)
-		if note := s.M.status.Note; !strings.Contains(note, "this is a recording, which cannot be changed") || s.M.overlay != nil {
+		if note := s.M.Status.Current().Note; !strings.Contains(note, "this is a recording, which cannot be changed") || s.M.overlay != nil {
 			t.Errorf("%s: %q", key, note)
 		}
 	}
-	if s.Press(" "); s.M.at != before+1 {
-		t.Errorf("the space bar goes from step %d to %d", before, s.M.at)
+	if s.Press(" "); s.M.Viewer.At() != before+1 {
+		t.Errorf("the space bar goes from step %d to %d", before, s.M.Viewer.At())
 	}
 	s.Press("?")
 	for _, line := range s.M.helpPage(textWidth(s.M)).lines {
@@ -218,8 +218,8 @@ func TestOnlyRecordingsHaveAReport(t *testing.T) {
 	for range frame.Pages {
 		s.Press(">")
 	}
-	if s.M.page != frame.ClusterPage {
-		t.Errorf("after all views comes %v", s.M.page)
+	if s.M.Viewer.Page() != frame.ClusterPage {
+		t.Errorf("after all views comes %v", s.M.Viewer.Page())
 	}
 	if err := s.M.applyAppearance(Appearance{View: "report"}); err == nil {
 		t.Error("the report can be the first view of a lab")
@@ -230,7 +230,7 @@ func TestOnlyRecordingsHaveAReport(t *testing.T) {
 func TestHelpOpensInEachViewOfARecording(t *testing.T) {
 	s := openIncident(t, 80, 24, "killed")
 	for _, p := range frame.PagesOf(true) {
-		s.Press(s.M.KeyOf(keyaction.View(p)), "?", " ", "enter")
+		s.Press(s.M.Keys.Of(keyaction.View(p)), "?", " ", "enter")
 		s.Shows("help", "look at the previous step")
 		s.Press("q")
 	}

@@ -197,8 +197,8 @@ func BenchmarkBackInTheDiskView(b *testing.B) {
 		begun := time.Now()
 		s.WaitUntilIdle(msgs)
 		files = append(files, time.Since(begun))
-		if d := s.M.shownDisk(); d == nil || d.Step != s.M.at || !s.M.Past() {
-			b.Fatalf("step %d has the files %+v", s.M.at, d)
+		if d := s.M.lookups.shownDisk(&s.M.Viewer); d == nil || d.Step != s.M.Viewer.At() || !s.M.Viewer.Past() {
+			b.Fatalf("step %d has the files %+v", s.M.Viewer.At(), d)
 		}
 	}
 	b.ReportMetric(percentile(keys, 50), "median-ms")

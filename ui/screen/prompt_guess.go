@@ -1,6 +1,7 @@
 package screen
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -11,7 +12,7 @@ import (
 	"raftviz/ui/screen/keyaction"
 )
 
-// This file answers a typed line that is no command, but means something on the screen.
+// This file answers a typed line that is no command, but means something on the screen, or in delve or vim.
 
 // guessedForKeys has the words that people type for a key, besides those in its row.
 var guessedForKeys = map[keyaction.ID]string{
@@ -54,8 +55,8 @@ func (s shell) answerGuess(line string) bool {
 		hint = s.otherHint(name)
 	}
 	if hint != "" {
-		m.echo = line
-		m.status = frame.Status{Line: line, Note: m.F("unknown command %q; %s", say.Shorten(name, maxTermBytes), hint), Error: true}
+		m.Status.SetEcho(line)
+		m.Status.Show(frame.Status{Line: line, Note: m.F("unknown command %q; %s", say.Shorten(name, maxTermBytes), hint), Error: true})
 	}
 	return hint != ""
 }
@@ -67,7 +68,7 @@ func (s shell) otherHint(name string) string {
 			return s.m.T("it is a setting of the server; you can change only :theme and :ascii")
 		}
 		if setting.Name == name && !inPage {
-			return s.m.F("it is a setting, which raftviz reads at its start; the help (%s) lists the settings", s.m.KeyOf(keyaction.Help))
+			return s.m.F("it is a setting, which raftviz reads at its start; the help (%s) lists the settings", s.m.Keys.Of(keyaction.Help))
 		}
 	}
 	if word := say.Intended(name, say.Each(s.words, func(w PromptWord) string { return w.Name })); word != "" {
@@ -91,7 +92,7 @@ func (m *Model) meantKey(line string) *binding {
 	line = strings.ToLower(line)
 	first, _, _ := strings.Cut(line, " ")
 	for _, word := range []string{strings.TrimPrefix(line, "view "), first} {
-		if b := m.binding(func(b *binding) bool { return b.place == onMain && b.isCalled(word) && !b.impossible(m) }); b != nil {
+		if b := m.Keys.binding(func(b *binding) bool { return b.place == onMain && b.isCalled(word) && !b.impossible(m) }); b != nil {
 			return b
 		}
 	}
@@ -129,10 +130,57 @@ func (m *Model) guessHint(lines []string, key *binding) string {
 
 func (m *Model) pressHint(b *binding) string {
 	if !b.showsView() {
-		return m.F("press %s (%s)", m.KeyOf(b.id), strings.TrimRight(m.keyText(b.texts(m).does), " …"))
+		return m.F("press %s (%s)", m.Keys.Of(b.id), strings.TrimRight(m.Keys.keyText(b.texts(m).does), " …"))
 	}
 	if w := m.mode.Lesson(); w != nil && w.OpenQuestion() != nil { // a digit would answer it
-		return m.F("%s and %s show other views", m.KeyOf(keyaction.PreviousView), m.KeyOf(keyaction.NextView))
+		return m.F("%s and %s show other views", m.Keys.Of(keyaction.PreviousView), m.Keys.Of(keyaction.NextView))
 	}
-	return m.F("press %s for the view %s", m.KeyOf(b.id), m.T(b.does))
+	return m.F("press %s for the view %s", m.Keys.Of(b.id), m.T(b.does))
+}
+
+// shortWords has the commands for which delve or vim has a short word with the same meaning.
+var shortWords = map[string]string{
+	"b": "breakpoint", "bp": "breakpoints", "c": "continue", "n": "next", "s": "step", "p": "print", "rw": "rewind", "clearall": "clear",
+	"h": "help", "u": "undo", "w": "save", "e": "open",
+}
+
+// shortLines has the commands for some whole lines.
+var shortLines = map[string]string{"until leader": untilLeader, "until election": untilLeader}
+
+// untilLeader runs until a node leads.
+const untilLeader = "until leader != 0"
+
+// expandHabit returns the line that a short one stands for, or else the same line. A number goes to that step, as it goes
+// to a line in vim.
+func expandHabit(line string) string {
+	if line != "" && strings.Trim(line, "0123456789") == "" {
+		return "goto " + line
+	}
+	word, rest, _ := strings.Cut(line, " ")
+	if whole, isShort := shortWords[word]; isShort {
+		return strings.TrimSpace(whole + " " + rest)
+	}
+	return cmp.Or(shortLines[line], line)
+}
+
+// opensBreakpoints opens the menu of the breakpoints for a line that asks for one, but does not say where. It reports
+// whether it has.
+func opensBreakpoints(m *Model, line string) bool {
+	if line != shortWords["b"] && line != "break" {
+		return false
+	}
+	m.Perform(keyaction.Breakpoint)
+	return true
+}
+
+// nameKeyForReady names the key that goes to the next Ready, or to the previous one if by is -1. People try the keys for
+// matches, because n is "next" in delve. It returns "" if that key does nothing.
+func nameKeyForReady(m *Model, by int) string {
+	switch {
+	case by > 0 && m.offersKey(keyaction.NextReady):
+		return m.F("%s goes to the next Ready", m.Keys.Of(keyaction.NextReady))
+	case by < 0 && m.offersKey(keyaction.PreviousReady):
+		return m.F("%s goes to the previous Ready", m.Keys.Of(keyaction.PreviousReady))
+	}
+	return ""
 }

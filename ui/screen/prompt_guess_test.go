@@ -29,7 +29,7 @@ func TestThePutFormReadsAnAssignment(t *testing.T) {
 	} {
 		s := open(t, 80, 24, "cluster seed=1", "until leader != 0", "settle")
 		s.Press(append([]string{"p"}, keys...)...)
-		if got := s.M.State().Commands; !slices.Contains(got, want) {
+		if got := s.M.Viewer.State().Commands; !slices.Contains(got, want) {
 			t.Errorf("%q runs %q, want %s", keys, got, want)
 		}
 	}
@@ -38,7 +38,7 @@ func TestThePutFormReadsAnAssignment(t *testing.T) {
 func TestATypedPauseStopsThePlayer(t *testing.T) {
 	s := open(t, 80, 24)
 	s.Press("P")
-	if s.Enter("pause"); s.M.Plays() {
+	if s.Enter("pause"); s.M.Player.On() {
 		t.Error("the lab plays on")
 	}
 }

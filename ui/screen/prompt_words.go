@@ -88,9 +88,9 @@ func (w *PromptWord) runLine(m *Model, line string) {
 	args, err := split(line)
 	switch {
 	case err != nil:
-		m.ShowError(m.F("%s: %v", w.Name, err))
+		m.Status.ShowError(m.F("%s: %v", w.Name, err))
 	case len(args) > 1 && w.Usage == "":
-		m.ShowError(m.F("%s: unexpected %q; it has no arguments", w.Name, args[1]))
+		m.Status.ShowError(m.F("%s: unexpected %q; it has no arguments", w.Name, args[1]))
 	default:
 		w.Run(m, args[1:])
 	}
@@ -114,7 +114,7 @@ func runExample(m *Model, args []string) {
 	case len(args) == 0:
 		openExamples(m)
 	case exampleNamed(args[0]) == nil:
-		m.ShowError(m.F("%s: there is no example %q; examples are %s", examplesWord, args[0], strings.Join(exampleNames(), ", ")))
+		m.Status.ShowError(m.F("%s: there is no example %q; examples are %s", examplesWord, args[0], strings.Join(exampleNames(), ", ")))
 	default:
 		showExample(args[0])(m)
 	}
@@ -126,13 +126,13 @@ func runWalk(m *Model, args []string) {
 		return
 	}
 	if slices.ContainsFunc(args, func(word string) bool { return strings.HasPrefix(word, "--") }) {
-		m.ShowError(m.T("walk: it has no flags here; type only walk, and its list offers to present a lesson or to open a task"))
+		m.Status.ShowError(m.T("walk: it has no flags here; type only walk, and its list offers to present a lesson or to open a task"))
 		return
 	}
 	step := 0
 	if len(args) > 1 && args[1] == "step" {
 		if step, _ = strconv.Atoi(strings.Join(args[2:], " ")); step < 1 {
-			m.ShowError(m.T("walk: step needs a number from 1, such as walk election step 5"))
+			m.Status.ShowError(m.T("walk: step needs a number from 1, such as walk election step 5"))
 			return
 		}
 	}

@@ -180,7 +180,7 @@ func TestSuspendAndResume(t *testing.T) {
 func runBuggy() error {
 	d := &panicking{Session: session.New("")}
 	m := newModel(d, grid.Plain(), "cluster seed=42")
-	m.keys = append(m.keys, bugKeys(d)...)
+	m.Keys.keys = append(m.Keys.keys, bugKeys(d)...)
 	err := m.loop(context.Background())
 	_ = m.engine.Close()
 	return err

@@ -55,8 +55,8 @@ func openReleasedLinks(t *testing.T, release string, count int) {
 	p := openAtHome(t, 120, 40)
 	p.Enter("open " + links[0])
 	p.Shows("opened from a link; the replay ended in the same state")
-	if p.M.at != 40 || !strings.Contains(links[0], fmt.Sprintf("&node=%d&", uint64(p.M.selected))) {
-		t.Errorf("the screen shows step %d and selects %v, want step 40 and the node of %s", p.M.at, p.M.selected, links[0])
+	if p.M.Viewer.At() != 40 || !strings.Contains(links[0], fmt.Sprintf("&node=%d&", uint64(p.M.Viewer.Selected()))) {
+		t.Errorf("the screen shows step %d and selects %v, want step 40 and the node of %s", p.M.Viewer.At(), p.M.Viewer.Selected(), links[0])
 	}
 
 	for _, toLesson := range links[1:] {

@@ -74,7 +74,7 @@ func TestRemappedKeysAreShown(t *testing.T) {
 func TestTheReplayGivesItsKeyToAUsersBinding(t *testing.T) {
 	for _, action := range []string{"exact-ready", "lesson-steps"} {
 		s := openLesson(t, 120, 40, screentest.SmallLesson)
-		if s.M.remap(map[string][]string{action: {"@"}}); len(s.M.named("lesson-replay").keys) > 0 {
+		if s.M.Keys.remap(map[string][]string{action: {"@"}}); len(s.M.Keys.named("lesson-replay").keys) > 0 {
 			t.Errorf("the replay keeps the key of %s", action)
 		}
 	}
@@ -82,7 +82,7 @@ func TestTheReplayGivesItsKeyToAUsersBinding(t *testing.T) {
 
 func TestALessonShowsRemappedKeys(t *testing.T) {
 	s := openLesson(t, 120, 40, screentest.SmallLesson)
-	s.M.remap(map[string][]string{"lesson-answer-1": {"x"}, "lesson-answer-2": {"y", "f5"}, "dialog-copy": {"c", "f6"}})
+	s.M.Keys.remap(map[string][]string{"lesson-answer-1": {"x"}, "lesson-answer-2": {"y", "f5"}, "dialog-copy": {"c", "f6"}})
 	s.Shows("x … y answer")
 	s.Press("?", "c")
 	s.Shows("c f6 asked ")
@@ -121,8 +121,8 @@ func TestAppearanceSetsTheScreen(t *testing.T) {
 	if err := s.M.applyAppearance(Appearance{View: "logs", Speed: 16, ASCII: true, NoMouse: true}); err != nil {
 		t.Fatal(err)
 	}
-	if got := s.M.View(); strings.ContainsAny(got, "─│★▸") || s.M.page.String() != "logs" || s.M.play.Speed.String() != "16×" {
-		t.Errorf("view %v, speed %v, want logs, 16× and only ASCII:\n%s", s.M.page, s.M.play.Speed, got)
+	if got := s.M.View(); strings.ContainsAny(got, "─│★▸") || s.M.Viewer.Page().String() != "logs" || s.M.Player.Speed.String() != "16×" {
+		t.Errorf("view %v, speed %v, want logs, 16× and only ASCII:\n%s", s.M.Viewer.Page(), s.M.Player.Speed, got)
 	}
 	if s.M.route(tea.ResumeMsg{}); len(s.M.cmds) > 0 {
 		t.Error("the program uses the mouse after a suspension, although NoMouse is set")
@@ -188,9 +188,9 @@ func TestTheHelpListsActionsWithoutKeys(t *testing.T) {
 
 func TestALessonKeepsOnlyTheKeysThatItNeeds(t *testing.T) {
 	s := openLesson(t, 120, 40, screentest.SmallLesson)
-	s.M.remap(map[string][]string{"zoom": {"E", "1"}})
+	s.M.Keys.remap(map[string][]string{"zoom": {"E", "1"}})
 	s.Press("E", "1")
-	if !s.M.zoom {
+	if !s.M.Viewer.Zoomed() {
 		t.Error("E does not zoom, or 1 does")
 	}
 	s.Shows("you chose answer 1")

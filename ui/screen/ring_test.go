@@ -17,7 +17,7 @@ func (s *screen) hasRing() bool { return s.M.Layout().Ring.Nodes > 0 }
 
 func TestTheKeyOfViewOneSwitchesBetweenTheRowAndTheRing(t *testing.T) {
 	s := ledByN1(t, "nodes=3")
-	step := s.M.at
+	step := s.M.Viewer.At()
 	s.Press("1")
 	s.Shows("1 ring", "the nodes in a ring; 1 shows them in a row", "Ready #")
 	s.Press("3", "1")
@@ -26,8 +26,8 @@ func TestTheKeyOfViewOneSwitchesBetweenTheRowAndTheRing(t *testing.T) {
 	}
 	s.Click("1 ring")
 	s.Shows("1 cluster", "the nodes in a row; 1 shows them in a ring")
-	if s.hasRing() || s.M.at != step {
-		t.Errorf("the screen is at step %d, want the row at step %d", s.M.at, step)
+	if s.hasRing() || s.M.Viewer.At() != step {
+		t.Errorf("the screen is at step %d, want the row at step %d", s.M.Viewer.At(), step)
 	}
 }
 
@@ -70,7 +70,7 @@ func TestNodesAndMessagesOfTheRingCanBeChosen(t *testing.T) {
 	s.Shows("▸MsgApp x=1", "▸n1 → n3")
 	s.Press("x")
 	s.Shows("x=1 dropped")
-	if left := s.M.view().Messages; len(left) != 1 || left[0].To != 2 {
+	if left := s.M.Viewer.View().Messages; len(left) != 1 || left[0].To != 2 {
 		t.Errorf("the messages in flight are %v, want the one to n2", left)
 	}
 	s.Press("z")
@@ -140,7 +140,7 @@ func TestAClickOnTheReadyBesideATickGoesByReadies(t *testing.T) {
 	s := open(t, 120, 35, "cluster", "until leader != 0")
 	s.Press(".")
 	s.Click("HardState")
-	if cursor := s.M.cursor(s.M.pane()); cursor.Kind != frame.ReadyField {
+	if cursor := s.M.Viewer.Cursor(s.M.Viewer.Pane()); cursor.Kind != frame.ReadyField {
 		t.Errorf("the click has selected %+v", cursor)
 	}
 }
@@ -149,7 +149,7 @@ func TestARingWithoutLinesSaysWhy(t *testing.T) {
 	for script, says := range map[string]bool{"cluster nodes=6": true, "cluster nodes=5": false, "cluster nodes=4": false, "cluster nodes=3": false, "cluster nodes=6;settle;campaign 1;ready 1": false} {
 		s := openCase(t, script)
 		s.Resize(120, 35)
-		if s.M.ring = true; strings.Contains(s.M.View(), "idle links not drawn") != says {
+		if s.M.Viewer.SetRing(true); strings.Contains(s.M.View(), "idle links not drawn") != says {
 			t.Errorf("after %s, the screen is\n%s", script, s.M.View())
 		}
 	}

@@ -86,7 +86,7 @@ func TestEscStopsALongCommand(t *testing.T) {
 	s.M.Update(tea.KeyMsg{Type: tea.KeyEsc})
 	s.WaitUntilIdle(msgs)
 	s.Status("wait", "stopped after")
-	if got, want := s.M.trace.step(s.M.trace.newest()).View.Step, s.M.engine.Snapshot().Lab.Len()-1; got != want {
+	if got, want := s.M.Viewer.Step(s.M.Viewer.Newest()).View.Step, s.M.engine.Snapshot().Lab.Len()-1; got != want {
 		t.Errorf("the newest step on the screen is %d, want %d", got, want)
 	}
 }
@@ -101,8 +101,8 @@ func TestClosingTheEngineStopsALongCommand(t *testing.T) {
 func TestAnUpdateWaitsForTheEndOfAQuickCommand(t *testing.T) {
 	s := open(t, 80, 24)
 	s.M.Update(screentest.Runes("TTTh"))
-	if s.M.view().Tick != 3 || s.M.selected != 2 {
-		t.Errorf("after TTTh, the tick is %d and %v is selected; want tick 3 and n2", s.M.view().Tick, s.M.selected)
+	if s.M.Viewer.View().Tick != 3 || s.M.Viewer.Selected() != 2 {
+		t.Errorf("after TTTh, the tick is %d and %v is selected; want tick 3 and n2", s.M.Viewer.View().Tick, s.M.Viewer.Selected())
 	}
 }
 
@@ -126,27 +126,27 @@ func TestSpeedSetsTheStepsOfAPlayTick(t *testing.T) {
 	s := open(t, 80, 24)
 	s.Press("P")
 	s.Shows("▶ playing 1×")
-	first := s.M.trace.len
+	first := s.M.Viewer.Len()
 	if first != 2 {
 		t.Errorf("the lab has %d steps after P, want 2", first)
 	}
-	late := s.M.play.Due(s.M.playSteps)
+	late := s.M.Player.Due(s.M.playSteps)
 	s.Press("P", "P")
-	first = s.M.trace.len
+	first = s.M.Viewer.Len()
 	s.Send(late)
-	if s.M.trace.len != first {
+	if s.M.Viewer.Len() != first {
 		t.Error("a late tick of a play that has ended makes a step")
 	}
 	s.Press("++++++++")
 	s.Shows("64× is the limit")
 	s.PlayNext()
-	if got := s.M.trace.len - first; got != 16 {
+	if got := s.M.Viewer.Len() - first; got != 16 {
 		t.Errorf("a tick at 64× makes %d steps, want 16", got)
 	}
 	s.Press(" ")
 	s.Shows("▮▮ paused 64×")
 	s.PlayNext()
-	if got := s.M.trace.len - first; got != 16 {
+	if got := s.M.Viewer.Len() - first; got != 16 {
 		t.Errorf("a tick makes %d steps while the lab is paused", got-16)
 	}
 }
@@ -154,7 +154,7 @@ func TestSpeedSetsTheStepsOfAPlayTick(t *testing.T) {
 func TestAFailedLineStopsTheScript(t *testing.T) {
 	s := open(t, 80, 24, "cluster seed=7 nodes=5", "settle", "deliver #99", "tick all")
 	s.Shows("seed 7", "n5")
-	if st := s.M.status; st.Line != "deliver #99" || !st.Error {
+	if st := s.M.Status.Current(); st.Line != "deliver #99" || !st.Error {
 		t.Errorf("the status is %+v, want the error of deliver #99", st)
 	}
 }

@@ -18,50 +18,50 @@ const settled = "cluster nodes=3 seed=2;until leader != 0;settle"
 func TestTheKeyBackShowsThePictureFromBeforeTheStep(t *testing.T) {
 	s := openCase(t, settled)
 	s.Press(".")
-	want := s.M.Status().Note
-	if s.Press(" "); s.M.Status().Note == want {
+	want := s.M.Status.Current().Note
+	if s.Press(" "); s.M.Status.Current().Note == want {
 		t.Fatalf("the step has kept the caption %q", want)
 	}
-	if s.Press("left"); !s.M.byTicks || s.M.Status().Note != want {
+	if s.Press("left"); !s.M.Viewer.ByTicks() || s.M.Status.Current().Note != want {
 		t.Errorf("the caption was %q, and the screen is now\n%s", want, s.M.View())
 	}
 }
 
 func TestTheKeyForTheNextReadyGoesToTheSameStepAgain(t *testing.T) {
 	s := openCase(t, settled+";isolate 3;step 4")
-	start := s.M.at
+	start := s.M.Viewer.At()
 	s.Press(")")
-	want := s.M.at
-	if want <= start || s.M.Step(want).NewReady() == nil {
+	want := s.M.Viewer.At()
+	if want <= start || s.M.Viewer.Step(want).NewReady() == nil {
 		t.Fatalf("the key has gone from step %d to %d, which is no later step with a new Ready", start, want)
 	}
-	if s.Press("("); s.M.at >= want {
-		t.Fatalf("the key for the previous Ready has gone from step %d to %d", want, s.M.at)
+	if s.Press("("); s.M.Viewer.At() >= want {
+		t.Fatalf("the key for the previous Ready has gone from step %d to %d", want, s.M.Viewer.At())
 	}
-	if s.Press(")"); s.M.at != want {
-		t.Errorf("the key has gone to step %d, and now to %d", want, s.M.at)
+	if s.Press(")"); s.M.Viewer.At() != want {
+		t.Errorf("the key has gone to step %d, and now to %d", want, s.M.Viewer.At())
 	}
 }
 
 func TestTheKeyForOneTickStartsABranchInThePast(t *testing.T) {
 	s := openCase(t, settled)
 	s.Press(".", ".", ",", "alt+2")
-	at := s.M.at
+	at := s.M.Viewer.At()
 	s.Press("t", "t")
 	for step := at + 1; step <= at+2; step++ {
-		if got := s.M.Step(step); got.Kind != view.KindTick || got.Node != 2 || s.M.at != at+2 {
-			t.Errorf("step %d of %d is no tick of n2", step, s.M.at)
+		if got := s.M.Viewer.Step(step); got.Kind != view.KindTick || got.Node != 2 || s.M.Viewer.At() != at+2 {
+			t.Errorf("step %d of %d is no tick of n2", step, s.M.Viewer.At())
 		}
 	}
 }
 
 func TestTheKeyForThePreviousReadyOpensTheEventOfATick(t *testing.T) {
 	s := openCase(t, "cluster seed=1 checkquorum=true;until leader != 0;settle;isolate 3")
-	for s.M.view().Node(3).Role == view.Leader {
+	for s.M.Viewer.View().Node(3).Role == view.Leader {
 		s.Press(".")
 	}
 	s.Press("(")
-	if rd := s.M.Step(s.M.at).NewReady(); rd == nil {
+	if rd := s.M.Viewer.Step(s.M.Viewer.At()).NewReady(); rd == nil {
 		t.Errorf("the key has opened heartbeats:\n%s", s.M.View())
 	}
 }
@@ -81,7 +81,7 @@ func TestTheBoxNamesTheReadyThatItsKeyOpens(t *testing.T) {
 			want, named = found[2], named+1
 		}
 		s.Press("(")
-		if step := s.M.Step(s.M.at); fmt.Sprintf("%v #%d", step.Node, step.View.Node(step.Node).Ready.Number) != want {
+		if step := s.M.Viewer.Step(s.M.Viewer.At()); fmt.Sprintf("%v #%d", step.Node, step.View.Node(step.Node).Ready.Number) != want {
 			t.Errorf("after %q, the screen is\n%s", found[0], s.M.View())
 		}
 	}
@@ -106,7 +106,7 @@ func TestAWaitingReadyReplacesTheTimersOnlyWithoutRoomForBoth(t *testing.T) {
 			s.Resize(width, width*3/10)
 			s.Press(".")
 			s.Press(strings.Fields(keys)...)
-			if s.Shows("Ready of n1"); s.M.byTicks != keepsTimers {
+			if s.Shows("Ready of n1"); s.M.Viewer.ByTicks() != keepsTimers {
 				t.Errorf("after %s, the screen is\n%s", keys, s.M.View())
 			}
 		}
@@ -118,7 +118,7 @@ func TestTheTimersReturnAfterAWaitingReady(t *testing.T) {
 		s := openCase(t, settled)
 		s.Resize(80, 24)
 		s.Press(".", "p", "enter", "enter")
-		if s.Do(line); s.M.byTicks != byTicks {
+		if s.Do(line); s.M.Viewer.ByTicks() != byTicks {
 			t.Errorf("after %s, the screen is\n%s", line, s.M.View())
 		}
 	}

@@ -20,7 +20,7 @@ import (
 // terminal exactly, if panes overlap, or if two drawings of it differ.
 func checkScreen(m *Model) error {
 	text := m.View()
-	if m.width == 0 || m.trace.len == 0 {
+	if m.width == 0 || m.Viewer.Len() == 0 {
 		if text != "" {
 			return fmt.Errorf("the screen shows %q before its size and the first step are known", text)
 		}

@@ -2,137 +2,335 @@ package screen
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
+	"raftviz/cluster/command"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/caption/story"
 	"raftviz/ui/internal/caption/subject"
-	"raftviz/ui/internal/pane/ringlayout"
-	"raftviz/ui/screen/player"
+	"raftviz/ui/internal/views/events"
+	"raftviz/ui/internal/views/logs"
+	"raftviz/ui/screen/keyaction"
+	"raftviz/ui/screen/viewer"
 )
 
-// selection is the shown view, and the selected items of its panes.
-type selection struct {
-	page frame.Page
-	// ring is set if the cluster view has the ring, and not the row.
-	ring bool
-	// hidesNumbers is the level of the ring. A step of a lesson chooses its level, unless the reader sets lessonHasNumbers.
-	hidesNumbers, lessonHasNumbers bool
-	// hasPlainLanes is Frame.PlainLanes.
-	hasPlainLanes bool
-	// zoom is set while the pane in focus fills the view.
-	zoom bool
-	// focus has the pane of each view that gets the arrow keys, frame.NoPane for the main one.
-	focus [frame.AllPages]frame.Pane
-	// cursors are the selected items of the panes. tops are the first visible rows of their
-	// lists.
-	cursors [frame.Panes]frame.Item
-	tops    [frame.Panes]int
-	// selected is the node with the heavy frame, on which keys act. pinned is set if steps do not move the frame. Package
-	// subject has the rules.
-	selected view.NodeID
-	pinned   bool
-	// chosen is set if the user has chosen that node, and has not stepped since.
-	chosen bool
-	// asked is subject.Choice.Asked.
-	asked view.NodeID
-	// opensCall is set while the code pane shows the function that the marked line calls.
-	opensCall bool
-	// unfolded is set while the space-time view has an arrow for every message.
-	unfolded bool
-	// skimmed is set if the user has come to the shown step by running many steps: see notePace.
-	skimmed bool
-	// seenUpTo is Frame.SeenUpTo.
-	seenUpTo int
-	// byTicks is set while the user goes by whole ticks: see noteStepSize.
-	byTicks bool
-	// resumesTicks is set while the Ready that waits has replaced the timers, until the next step.
-	resumesTicks bool
-	// showsCode is set if view 2 gives the room of the table of Readies to the code.
-	showsCode bool
-	exact     exactPane
-}
+// This file has the keys that select an item or a node.
 
-func (s *selection) showsOneNode() bool { return subject.ShowsOneNode(s.page) }
-
-// ShowPage shows a view, with the focus in its main pane. If zoom is set, that pane fills the view.
-func (s *selection) ShowPage(p frame.Page, zoom bool) {
-	s.closeExact()
-	s.page, s.zoom, s.focus[p] = p, zoom, p.Main()
-	if p == frame.ReadyPage && !zoom { // see viewer.pane
-		s.focus[p] = frame.NoPane
+// move returns an action that moves the cursor of the pane in focus by this number of items, up if
+// by is negative.
+func move(by int) Action {
+	return func(m *Model) {
+		if m.Viewer.Pane() == frame.NodesPane && showsTable(m) { // the nodes have their own keys
+			m.Viewer.Focus(frame.EventsPane)
+		}
+		if m.Viewer.HasExact() && m.Layout().Panes[m.Viewer.Pane()].Empty() {
+			m.Viewer.Focus(frame.FieldsPane)
+		}
+		m.moveCursor(m.Viewer.Pane(), by)
+		m.checkSelected()
 	}
 }
 
-// ShowNamed shows the view that has this name. It does nothing if the name is not in frame.ViewNames.
-func (s *selection) ShowNamed(name string, zoom bool) {
-	if s.setView(name) {
-		s.ShowPage(s.page, zoom)
+// checkSelected shows an error if the pane in focus has nothing to select.
+func (m *Model) checkSelected() {
+	if p := m.Viewer.Pane(); m.Viewer.Cursor(p) == (frame.Item{}) && !m.Viewer.IsTable(p) {
+		m.Status.ShowError(m.F("%s: there is nothing to select", m.T(p.String())))
 	}
 }
 
-// setView chooses the view with a name, and reports whether there is one. The name of the cluster view chooses the row.
-func (s *selection) setView(name string) bool {
-	p, ok := frame.ParsePage(name)
-	if ok {
-		s.page = p
-	}
-	if ok && p == frame.ClusterPage {
-		s.ring = name == ringlayout.ViewName
-	}
-	return ok
-}
-
-// viewName returns the name by which setView chooses the shown view.
-func (s *selection) viewName() string {
-	if s.showsRing() {
-		return ringlayout.ViewName
-	}
-	return s.page.String()
-}
-
-// showsRing reports whether the user has asked for the ring. A small screen can still have the row.
-func (s *selection) showsRing() bool { return s.ring && s.page == frame.ClusterPage }
-
-// Subject returns what the view is about: the pinned node, and whether it shows stages.
-func (s *selection) Subject() player.Subject {
-	about := player.Subject{Stages: s.showsOneNode()}
-	if s.pinned {
-		about.Node = s.selected
-	}
-	return about
-}
-
-// message returns the number of the selected message, 0 for none.
-func (s *selection) message() int { return int(s.cursors[frame.MessagesPane].Number) }
-
-// adapt selects another node or message if the cluster does not have the selected one.
-func (s *selection) adapt(v *view.View) {
-	if v.Node(s.selected) == nil && len(v.Nodes) > 0 {
-		s.selected = cmp.Or(v.ClientNode(), v.Nodes[0].ID)
-	}
-	cursor := &s.cursors[frame.MessagesPane]
-	if len(v.Messages) == 0 {
-		*cursor = frame.Item{}
+// moveCursor moves the cursor of a pane by this number of items, up if by is negative. It draws the
+// screen again for each item, because a drawn frame has only the visible items, the one above and
+// the one below them.
+func (m *Model) moveCursor(p frame.Pane, by int) {
+	if m.Viewer.IsTable(p) {
+		moveInTable(m, by)
 		return
 	}
-	i, _ := slices.BinarySearchFunc(v.Messages, s.message(), func(f view.InFlight, id int) int { return cmp.Compare(f.ID, id) })
-	id := v.Messages[min(i, len(v.Messages)-1)].ID
-	*cursor = frame.Item{Kind: frame.Message, Number: uint64(id), Step: v.Step}
+	step := 1
+	if by < 0 {
+		step, by = -1, -by
+	}
+	for range by {
+		f := m.drawn()
+		keepTops(&m.Viewer, f.Tops)
+		here := cmp.Or(m.Viewer.Cursor(p), m.itemOfWalk())
+		next := f.Next(p, here, step)
+		if next == here {
+			return
+		}
+		m.choose(p, next)
+	}
 }
 
-// forget deselects the items of steps outside oldest..newest. Messages, log entries and keys of
-// steps before oldest stay selected, because they can still exist.
-func (s *selection) forget(oldest, newest int) {
-	for p := range s.cursors {
-		t := &s.cursors[p]
-		ofStep := t.Kind == frame.Event || t.Kind == frame.Moment || t.Kind == frame.Operation
-		switch {
-		case t.Kind == frame.Code: // the call of a loop stays selected after an undo
-		case t.Step > newest, ofStep && t.Step < oldest:
-			*t = frame.Item{}
-		case t.Kind == frame.Message:
-			t.Step = max(t.Step, oldest)
+// jump returns an action that selects the first item (end is 0) or the last item (end is 1) of the
+// pane in focus. The nodes are no list, and the exact Ready is none until a row is selected: there it goes to the first or the
+// newest step.
+func jump(end int) Action {
+	return func(m *Model) {
+		if m.Viewer.Pane() == frame.NodesPane || m.Viewer.IsInExact() && !selectsExactRow(&m.Viewer) {
+			id := [...]keyaction.ID{keyaction.FirstStep, keyaction.Newest}[end]
+			m.Keys.row(id).perform(m)
+			return
 		}
+		if end == 0 && m.Viewer.Pane() == frame.EventsPane && m.Viewer.Found() != nil && m.Viewer.Found().Done(m.Viewer.Len()) < 100 {
+			m.await(jump(end)) // the first match is not known yet
+			return
+		}
+		if isInTable(m) {
+			jumpInTable(m, end)
+			return
+		}
+		m.choose(m.Viewer.Pane(), m.drawn().Ends[m.Viewer.Pane()][end])
+		m.checkSelected()
+	}
+}
+
+// jumpInLog returns an action that selects the next notable entry in the selected node's raft log,
+// for example the commit index, or the previous one if by is -1.
+func jumpInLog(by int) Action {
+	return func(m *Model) {
+		place, what := logs.NextPlace(m.Frame(), by)
+		if place == (frame.Item{}) {
+			m.Status.ShowError(m.F("the log of %v has no more notable entries", m.Viewer.Selected()))
+			return
+		}
+		m.choose(frame.LogsPane, place)
+		m.Status.ShowNote(what)
+	}
+}
+
+// choose selects an item of a pane, and the node that it belongs to.
+func (m *Model) choose(p frame.Pane, t frame.Item) {
+	switch t.Kind {
+	case frame.Nothing:
+		return
+	case frame.Node:
+		m.chooseNode(t.Node)
+		return
+	case frame.Entry, frame.Configuration, frame.Key, frame.Identifier:
+		m.Viewer.SelectByHand(t.Node)
+	}
+	if m.Viewer.IsTable(p) {
+		goToRow(m, t)
+		return
+	}
+	if p == frame.EventsPane && t == events.Newest(m.Frame()) {
+		t = frame.Item{} // the list shows new events as they come
+	}
+	m.Viewer.Select(p, t)
+	if t.Kind == frame.Incident && t.Step != m.Viewer.At() {
+		m.lookAt(t.Step) // so that all views show the incident
+		m.Status.Clear()
+	}
+	if isCall := t.Kind == frame.Code || t.Kind == frame.Stage; isCall && !m.Status.Current().Explains && !m.Status.Current().Busy {
+		m.Status.Clear() // an old result would hide the caption of the call
+	}
+	keepTops(&m.Viewer, m.drawn().Tops)
+}
+
+func (m *Model) chooseNode(id view.NodeID) {
+	if m.Viewer.View().Node(id) == nil {
+		m.Status.ShowError(m.F("there is no %v", id))
+		return
+	}
+	m.Viewer.SelectByHand(id)
+	m.announceNode()
+}
+
+// announceNode says in the status row which node is selected.
+func (m *Model) announceNode() {
+	id := m.Viewer.Selected()
+	if m.Viewer.Page() == frame.ClusterPage && isInTable(m) { // so that enter inspects the node
+		m.Viewer.Focus(frame.NoPane)
+	}
+	if m.Viewer.IsInExact() { // likewise
+		m.Viewer.Deselect(frame.FieldsPane)
+	}
+	if m.Viewer.ShowsTickBox() && m.Status.Current().Explains && m.Status.Caption().Topic == subject.Tick { // the caption of a tick is about all nodes
+		caption := m.Status.Caption()
+		caption.Node = id
+		m.Status.SetCaption(caption)
+		return
+	}
+	m.Status.ShowNote(m.F("%v selected; %s inspects it, %s pins it", id, m.Keys.Of(keyaction.Inspect), m.Keys.Of(keyaction.FollowNode)))
+}
+
+// moveNode returns an action that selects the next node, or the previous one if by is -1. After the last node
+// comes the first one.
+func moveNode(by int) Action {
+	return func(m *Model) {
+		m.chooseNode(neighbour(&m.Viewer, by))
+	}
+}
+
+// neighbour returns the node after the selected one, or before it if by is -1.
+func neighbour(v *viewer.Viewer, by int) view.NodeID {
+	nodes := v.Content().Nodes()
+	if len(nodes) == 0 {
+		return v.Selected()
+	}
+	i := by + slices.IndexFunc(nodes, func(n *view.Node) bool { return n.ID == v.Selected() })
+	return nodes[(i+len(nodes))%len(nodes)].ID
+}
+
+// togglePin pins the selected node, or ends its pin. Then the frame goes to the node that acts, unless the cluster plays.
+func togglePin(m *Model) {
+	if m.Viewer.TogglePin() {
+		m.Status.ShowNote(m.F("%v is pinned; %s follows the node that acts again", m.Viewer.Selected(), m.Keys.Of(keyaction.FollowNode)))
+		return
+	}
+	if !m.Viewer.Playing() {
+		m.Viewer.SelectActingNode()
+	}
+	if m.Status.Current().Explains && subject.GoesByReady(m.Status.Current().Line) {
+		m.tell(m.Viewer.At())
+		return
+	}
+	m.Status.ShowNote(m.T("following the node that acts"))
+}
+
+// replays reports whether the keys that run steps only show recorded ones: in a recording, and at an older step.
+func (m *Model) replays() bool { return m.mode.Traits().ReadOnly || m.Viewer.Past() }
+
+// nextStep returns the command for the next steps, new or recorded ones.
+func (m *Model) nextStep(steps int) string {
+	line := "step"
+	if m.replays() {
+		line = "forward"
+	}
+	if steps > 1 {
+		line += fmt.Sprintf(" %d", steps)
+	}
+	return line
+}
+
+// fewOperations reports whether the operations are few enough to be checked without the command
+// "check".
+func fewOperations(v *viewer.Viewer) bool {
+	return len(v.Summary().OperationsUpTo(v.At())) <= maxAutoChecked
+}
+
+// violation returns the last violation on this branch, nil for none.
+func violation(v *viewer.Viewer) *view.Violation {
+	all := v.Step(v.Newest()).Violations
+	if len(all) == 0 {
+		return nil
+	}
+	return all[len(all)-1]
+}
+
+func storyAt(v *viewer.Viewer, step int) story.Line { return story.At(v.Step, v.Summary(), step) }
+
+// refusal returns the event with which raft has refused the request of a command, nil for none.
+func refusal(v *viewer.Viewer, out Outcome) *view.Event {
+	if out.Made() == 0 {
+		return nil
+	}
+	return v.Step(out.First).Refusal()
+}
+
+// selectedMessage returns the number of the selected message, 0 for none.
+func selectedMessage(v *viewer.Viewer) int { return int(v.Item(frame.MessagesPane).Number) }
+
+// targetOfRestart is nodeToRestart for the key itself. No advice names a removed node, but a user can select one if no member is down.
+func targetOfRestart(v *viewer.Viewer) (id view.NodeID, isClear bool) {
+	down := v.View().Where(func(n *view.Node) bool { return n.Down() && !n.Starting() && !n.Remote })
+	if id, isClear = nodeToRestart(v); id != 0 || len(down) == 0 {
+		return id, isClear
+	}
+	if slices.Contains(down, v.Selected()) {
+		return v.Selected(), true
+	}
+	return down[0], false
+}
+
+// nodeToRestart is subject.ToRestart for the shown step.
+func nodeToRestart(v *viewer.Viewer) (id view.NodeID, isClear bool) {
+	return subject.ToRestart(v.View(), v.Selected())
+}
+
+// selectedStep returns the step of the selected item: for a message the step that sent it, for an
+// operation the step of the client's request. ok is false if the item has no step.
+func selectedStep(v *viewer.Viewer) (step int, ok bool) {
+	t := v.Cursor(v.Pane())
+	step = t.Step
+	switch t.Kind {
+	case frame.Message:
+		step = sentIn(v, int(t.Number), t.Step)
+	case frame.Event, frame.Moment, frame.Operation:
+	default:
+		if step <= 0 {
+			return 0, false
+		}
+	}
+	return step, step >= v.Oldest() && step <= v.Newest()
+}
+
+// Pause stops the player, and selects the node that the screen is about.
+func (m *Model) Pause() {
+	if m.Player.On() {
+		m.notePause()
+	}
+	m.Player.Pause()
+}
+
+// pauseAtStep stops the player because of the shown step, such as a crash, and selects the node of that step.
+func (m *Model) pauseAtStep() {
+	m.Pause()
+	if !m.choosesNode() {
+		m.Viewer.MoveFrame(m.Viewer.Situation().AfterLook())
+	}
+}
+
+// noteLivePause is notePause if a live cluster has paused at the shown step. ran says whether it was running before.
+func (m *Model) noteLivePause(ran bool) {
+	if ran && !m.Viewer.ClusterRuns() && !m.Viewer.Past() {
+		m.notePause()
+	}
+}
+
+// notePause moves the frame at a pause, unless the user is about to act on the selected node.
+func (m *Model) notePause() {
+	if !m.choosesNode() {
+		m.Viewer.SelectByRule(m.Viewer.Situation().AtPause())
+	}
+}
+
+// follow moves the frame after a command.
+func (m *Model) follow(out Outcome) {
+	m.Viewer.Follow(out.First, out.Made(), out.stepped, m.isStepping(out))
+}
+
+// isStepping reports whether a command has gone to a step or a Ready, so that the user wants to see who acts there. A whole
+// tick belongs to all nodes.
+func (m *Model) isStepping(out Outcome) bool {
+	goesToStep := out.Spec.Does(command.GoesTo) && !m.Viewer.ByTicks()
+	return goesToStep || out.isBreak() || out.Spec.Does(command.RunsToReady, command.GoesBackToReady, command.RunsSteps,
+		command.GoesForward, command.GoesBack, command.RunsStages, command.RunsReady, command.Explores)
+}
+
+// notePace notes whether a command has run past heartbeats, or has led the user to one. before is the step that was shown
+// before it.
+func (m *Model) notePace(out Outcome, before int) {
+	kind := m.Viewer.Step(m.Viewer.At()).Kind
+	stopsAtReady := out.Spec.Does(command.RunsToReady) && kind == view.KindTake
+	stopsAtMessage := out.Spec.Does(command.RunsUntil) && kind == view.KindDeliver
+	asksForStep := out.isOneStep() || out.isBreak() || out.Spec.Does(command.RunsStages, command.RunsReady)
+	isSingle := stopsAtReady || stopsAtMessage || asksForStep || m.Viewer.Past()
+	m.Viewer.NotePace(before, isSingle)
+}
+
+// choosesNode reports whether a menu about the selected node is open.
+func (m *Model) choosesNode() bool {
+	me, ok := m.overlay.(*Menu)
+	return ok && me.aboutNode
+}
+
+// keepTops lets the lists stay as drawing has scrolled them.
+func keepTops(v *viewer.Viewer, tops [frame.Panes]int) {
+	for p, top := range tops {
+		v.Scroll(frame.Pane(p), top)
 	}
 }

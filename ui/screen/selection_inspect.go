@@ -24,21 +24,21 @@ func (m *Model) describe() *inspect.Description {
 	f := m.drawn()
 	about := inspect.Describe(f, m.inspectedItem(f))
 	if about == nil {
-		m.ShowError(m.F("nothing is selected; select an item with %s, %s or a click", m.KeyOf(keyaction.Down), m.KeyOf(keyaction.Up)))
+		m.Status.ShowError(m.F("nothing is selected; select an item with %s, %s or a click", m.Keys.Of(keyaction.Down), m.Keys.Of(keyaction.Up)))
 	}
 	return about
 }
 
 // inspectedItem returns the selected item, or else the one that the pane in focus is about.
 func (m *Model) inspectedItem(f *frame.Frame) frame.Item {
-	item, node := m.cursor(f.Focus), frame.Item{Kind: frame.Node, Node: f.ReadyNode()}
+	item, node := m.Viewer.Cursor(f.Focus), frame.Item{Kind: frame.Node, Node: f.ReadyNode()}
 	switch {
 	case item.Kind != frame.Nothing:
-	case m.isInExact() && (m.chosen || m.byTicks || ready.Exact(f) == nil): // the caption or the timers offer the node
+	case m.Viewer.IsInExact() && (m.Viewer.Choice().Chosen || m.Viewer.ByTicks() || ready.Exact(f) == nil): // the caption or the timers offer the node
 		return node
-	case m.isInExact():
+	case m.Viewer.IsInExact():
 		return frame.Item{Kind: frame.ReadyField, Node: f.ReadyNode()}
-	case m.isTable(frame.EventsPane) && f.Focus != frame.MessagesPane: // these panes are about one Ready
+	case m.Viewer.IsTable(frame.EventsPane) && f.Focus != frame.MessagesPane: // these panes are about one Ready
 		return cmp.Or(readytable.Shown(f), node)
 	}
 	return item
@@ -46,14 +46,14 @@ func (m *Model) inspectedItem(f *frame.Frame) frame.Item {
 
 // openSelected shows more about the selected item. For an incident of the report, these are its steps.
 func openSelected(m *Model) {
-	if m.openRecorded(m.cursor(m.pane())) {
+	if m.openRecorded(m.Viewer.Cursor(m.Viewer.Pane())) {
 		return
 	}
 	switch {
-	case m.Refuse(whyVoting(m)): // a click has no binding
-	case m.pane() == frame.ReportPane:
+	case m.Status.Refuse(whyVoting(m)): // a click has no binding
+	case m.Viewer.Pane() == frame.ReportPane:
 		openReported(m)
-	case isInTable(m) && readytable.IsInFold(m.content()):
+	case isInTable(m) && readytable.IsInFold(m.Viewer.Content()):
 		toggleFolds(m)
 	case m.inspectReady():
 	default:
@@ -95,7 +95,7 @@ func (p *inspectorPage) fit(width int) *inspectorPage {
 
 // newInspector returns the pager for a description.
 func (m *Model) newInspector(about *inspect.Description) *pager {
-	page := &inspectorPage{about: about, isASCII: m.charset.ASCII, width: -1}
+	page := &inspectorPage{about: about, isASCII: m.Keys.charset.ASCII, width: -1}
 	p := &pager{Pager: dialog.Pager{
 		Title: m.Say(about.Title), Whole: about.Text, Cause: about.CauseStep(),
 		Lines: func(width int) []frame.Line { return page.fit(width).lines },
@@ -110,8 +110,8 @@ func (m *Model) newInspector(about *inspect.Description) *pager {
 
 // followLink opens the chosen link, or goes back from one. It reports whether the key means that.
 func (p *pager) followLink(m *Model, k tea.KeyMsg) bool {
-	isInspect := m.actionIn(onMain, k) == keyaction.Inspect
-	isFirstCloseKey := slices.Contains(m.row(keyaction.DialogClose).firstKey(), k.String())
+	isInspect := m.Keys.actionIn(onMain, k) == keyaction.Inspect
+	isFirstCloseKey := slices.Contains(m.Keys.row(keyaction.DialogClose).firstKey(), k.String())
 	switch link := p.Chosen(p.size(m)); {
 	case isInspect && link >= 0:
 		p.Open(link)
@@ -147,7 +147,7 @@ func withASCIIComparisons(lines []frame.Line) []frame.Line {
 }
 
 func copySelected(m *Model) {
-	if _, text := m.describeRecorded(m.cursor(m.pane())); text != "" {
+	if _, text := m.describeRecorded(m.Viewer.Cursor(m.Viewer.Pane())); text != "" {
 		m.copy(text)
 	} else if exact := m.exactToCopy(); exact != nil {
 		m.copy(exact.Literal())

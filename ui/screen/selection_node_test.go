@@ -25,7 +25,7 @@ func TestStepsMoveTheFrameToTheNodeThatActs(t *testing.T) {
 		for range 5 {
 			s.Press("tab")
 			s.Press(keys...)
-			acts := s.M.Step(s.M.at).Node
+			acts := s.M.Viewer.Step(s.M.Viewer.At()).Node
 			s.frames(acts, acts)
 		}
 	}
@@ -60,8 +60,8 @@ func TestOnlyStepsAndChoicesMoveTheFrame(t *testing.T) {
 		t.Run(tt.name, func(t *testing.T) {
 			s := ledByN1(t, "")
 			for key := range strings.FieldsSeq(tt.keys) { // _ is a blank
-				if s.Press(strings.ReplaceAll(key, "_", " ")); s.M.status.Error {
-					t.Fatalf("%s: %s", key, s.M.status.Note)
+				if s.Press(strings.ReplaceAll(key, "_", " ")); s.M.Status.Current().Error {
+					t.Fatalf("%s: %s", key, s.M.Status.Current().Note)
 				}
 			}
 			s.frames(tt.want, tt.want)
@@ -77,7 +77,7 @@ func TestTheFrameStaysWhileTheClusterPlaysAndGoesToTheReadyAtItsPause(t *testing
 		s := ledByN1(t, "")
 		s.Press("p", "enter", "enter", "alt+3", "P")
 		s.frames(3, 1)
-		for s.M.view().Node(2).Ready == nil {
+		for s.M.Viewer.View().Node(2).Ready == nil {
 			s.PlayNext()
 		}
 		s.frames(3, 2)
@@ -112,7 +112,7 @@ func TestAPauseLeavesTheFrameToAnOpenMenuOfTheNode(t *testing.T) {
 	} {
 		s := ledByN1(t, "")
 		s.Press("p", "enter", "enter", "alt+3", "P")
-		if openMenu(s); s.M.Plays() {
+		if openMenu(s); s.M.Player.On() {
 			t.Fatalf("%s: the cluster plays", name)
 		}
 		s.frames(3, 3)
@@ -122,7 +122,7 @@ func TestAPauseLeavesTheFrameToAnOpenMenuOfTheNode(t *testing.T) {
 func TestAPauseInTheElectionKeepsTheCaptionAndTheReadyOnOneNode(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	p.Press("enter")
-	for p.M.at < 67 {
+	for p.M.Viewer.At() < 67 {
 		p.PlayNext()
 	}
 	p.Shows("Ready #2 of n1")
@@ -138,7 +138,7 @@ func TestAStepOfThePlayerThatEndsAfterThePauseMovesTheFrame(t *testing.T) {
 	due, _ := s.PlayerTimer()
 	_, cmd := s.Update(due)
 	s.M.Pause()
-	s.M.selectNode(3)
+	s.M.Viewer.SelectNode(3)
 	s.Wait(cmd)
 	s.frames(1, 1)
 }
@@ -155,10 +155,10 @@ func TestTheFrameOfALiveClusterStaysAfterAPut(t *testing.T) {
 	s := openLive(t)
 	for _, key := range []string{"alt+1", "alt+2", "alt+3"} {
 		s.Press(key)
-		want := s.M.selected
+		want := s.M.Viewer.Selected()
 		s.Do("put x 1")
-		if s.passTime(); s.M.selected != want {
-			t.Errorf("%v has the frame, want %v", s.M.selected, want)
+		if s.passTime(); s.M.Viewer.Selected() != want {
+			t.Errorf("%v has the frame, want %v", s.M.Viewer.Selected(), want)
 		}
 	}
 }
@@ -171,11 +171,11 @@ func TestThePauseOfALiveClusterMovesTheFrameToTheNodeThatHasActed(t *testing.T) 
 		s := openLive(t)
 		s.Do("crash 1", "put x 1")
 		s.Press("alt+1")
-		for s.M.view().Node(3).Applied < 5 {
+		for s.M.Viewer.View().Node(3).Applied < 5 {
 			time.Sleep(time.Millisecond)
 			s.passTime()
 		}
-		if pause(s); !s.M.state.Paused || s.M.selected == 1 {
+		if pause(s); !s.M.Viewer.State().Paused || s.M.Viewer.Selected() == 1 {
 			t.Errorf("%s: the frame stays on the node that is down:\n%s", name, s.M.View())
 		}
 	}
@@ -218,7 +218,7 @@ func TestTheViewsOfOneNodeShowTheFramedNode(t *testing.T) {
 	seen := map[view.NodeID]bool{}
 	for _, key := range slices.Concat(slices.Repeat([]string{" "}, 25), slices.Repeat([]string{"left"}, 25)) {
 		s.Press("1", key)
-		node := s.M.selected
+		node := s.M.Viewer.Selected()
 		seen[node] = true
 		for view, title := range map[string]string{"2": " of ", "7": "Files of ", "9": "raftexample on "} {
 			s.Press(view)
@@ -250,7 +250,7 @@ func TestAnExampleBeginsWithTheFrameOnItsLeader(t *testing.T) {
 		p := openAtHome(t, 80, 24)
 		p.Press(":examples "+name, "enter")
 		p.PlayToTheEnd()
-		if got, want := p.M.selected, p.M.view().Leader(); got != want {
+		if got, want := p.M.Viewer.Selected(), p.M.Viewer.View().Leader(); got != want {
 			t.Errorf("%s: %v has the frame, want %v", name, got, want)
 		}
 	}
@@ -276,7 +276,7 @@ func TestTheBottomLineOffersNoRestartOfARemovedNode(t *testing.T) {
 		s.Do("crash 4")
 		s.Press("alt+3")
 		s.Shows("R restart n4")
-		if s.Press("R"); !s.M.view().Node(4).Up {
+		if s.Press("R"); !s.M.Viewer.View().Node(4).Up {
 			t.Errorf("%v: n4 is down", removal)
 		}
 	}

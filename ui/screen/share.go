@@ -35,7 +35,7 @@ func share(m *Model) {
 	m.pauseLab() // the next step would replace an error
 	s, err := linkTo(m)
 	if err != nil {
-		m.ShowError(m.F("%s: %v", "share", err))
+		m.Status.ShowError(m.F("%s: %v", "share", err))
 		return
 	}
 	address := m.addressOf(s.Link)
@@ -71,9 +71,9 @@ func (labMode) Share(m *Model) (SharedLink, error) {
 	if len(text) > link.MaxText {
 		err = say.Errorf("the session has %d bytes; at most %d are allowed", len(text), link.MaxText)
 	}
-	l := link.Link{Session: text, Step: m.at, View: m.viewName()}
-	if m.node() != nil {
-		l.Node = int(m.selected)
+	l := link.Link{Session: text, Step: m.Viewer.At(), View: m.Viewer.ViewName()}
+	if m.Viewer.Node() != nil {
+		l.Node = int(m.Viewer.Selected())
 	}
 	return SharedLink{Link: l}, cmp.Or(err, LinkLimits().CheckScript(text))
 }
@@ -81,7 +81,7 @@ func (labMode) Share(m *Model) (SharedLink, error) {
 // saveScreenshot writes the screen into a new file.
 func saveScreenshot(m *Model, args []string) {
 	if len(args) != 1 || filepath.Ext(args[0]) != ".svg" {
-		m.ShowError(m.T("screenshot: give the name of one file that ends in .svg"))
+		m.Status.ShowError(m.T("screenshot: give the name of one file that ends in .svg"))
 		return
 	}
 	picture := m.draw().SVG(m.display().Look(m.appearance.Theme))
@@ -89,8 +89,8 @@ func saveScreenshot(m *Model, args []string) {
 		_ = os.Remove(userfile.Local.WithHome(args[0])) // there need not be an earlier one
 	}
 	if err := disk.CreateOutput(userfile.Local.WithHome(args[0]), []byte(picture)); err != nil {
-		m.ShowError(m.F("%s: %v", "screenshot", err))
+		m.Status.ShowError(m.F("%s: %v", "screenshot", err))
 		return
 	}
-	m.ShowNote(m.F("the picture is in %s", args[0]))
+	m.Status.ShowNote(m.F("the picture is in %s", args[0]))
 }

@@ -2,38 +2,30 @@ package screen
 
 import (
 	"cmp"
+	"strings"
 
-	"raftviz/cluster/view"
+	"raftviz/cluster/say"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/caption/subject"
 	"raftviz/ui/internal/scene"
 	"raftviz/ui/internal/views/faultrow"
+	"raftviz/ui/lessons/lessonview"
 	"raftviz/ui/screen/keyaction"
+	"raftviz/ui/screen/status"
 )
 
 // This file shows the caption of the subject in the status row. The modes add their story, and advice about keys.
 
-// shownCaption is the last caption that was shown, and the node that it is about.
-type shownCaption struct {
-	text  string
-	node  view.NodeID
-	topic subject.Topic
-	// body and advice are the text without the count of what a key has passed. advice names the keys that go on.
-	body, advice string
-	// unsaid has the reasons that have not fitted.
-	unsaid string
-}
-
 func (m *Model) arrival() subject.Arrival {
-	return subject.Arrival{Line: m.status.Line, ByKey: m.status.Line != "" && m.echo == "", StoodStill: m.stoodStill, From: m.cameFrom}
+	return subject.Arrival{Line: m.Status.Current().Line, ByKey: m.Status.Current().Line != "" && m.Status.Echo() == "", StoodStill: m.stoodStill, From: m.cameFrom}
 }
 
 // caption returns the caption of the subject. v has what the mode adds.
 func (m *Model) caption(v subject.Voice) subject.Caption {
-	v.Language, v.Arrival, v.UnpinKey = m.Language, m.arrival(), m.KeyOf(keyaction.FollowNode)
+	v.Language, v.Arrival, v.UnpinKey = m.Language, m.arrival(), m.Keys.Of(keyaction.FollowNode)
 	v.Room = captionRoom(m.width)
-	return m.situation().Subject().Caption(v)
+	return m.Viewer.Situation().Subject().Caption(v)
 }
 
 // captionRoom returns the columns of a caption on a screen of that width. It has two rows, which lose some to their margins
@@ -46,7 +38,7 @@ func captionRoom(width int) int {
 // showCaption shows a caption, and then an advice, which can be "".
 func (m *Model) showCaption(c subject.Caption, advice string) {
 	if c.Topic == subject.Nothing || m.showsPlainRing() {
-		m.dropExplanation()
+		m.Status.DropExplanation()
 		return
 	}
 	if c.Topic == subject.Idle && advice == "" {
@@ -61,40 +53,39 @@ func (m *Model) showCaption(c subject.Caption, advice string) {
 	if advice == howToStep(m) && c.Unsaid(advice) != "" { // the bottom line has these keys too
 		advice = ""
 	}
-	prelude := m.prelude
-	m.told, m.prelude = shownCaption{}, ""
-	m.explain(subject.Sentences(prelude, c.Text(advice)))
+	prelude := m.Status.BeginCaption()
+	m.Status.Explain(subject.Sentences(prelude, c.Text(advice)))
 	if advice == howToStep(m) && m.cutsStatus() { // the bottom line has these keys too, so they need not cover the Ready
 		advice = ""
 	}
-	m.showWithWay(shownCaption{node: m.situation().Node(), topic: c.Topic, body: subject.Sentences(prelude, c.Body(advice)), advice: advice, unsaid: c.Unsaid(advice)}, c.Way)
+	m.showWithWay(status.Caption{Node: m.Viewer.Situation().Node(), Topic: c.Topic, Body: subject.Sentences(prelude, c.Body(advice)), Advice: advice, Unsaid: c.Unsaid(advice)}, c.Way)
 }
 
 // showWithWay shows a caption with the count of what the last key has passed, which can be "". The count comes first if the
 // end of the caption is cut.
-func (m *Model) showWithWay(c shownCaption, way string) {
-	m.explain(subject.Sentences(c.body, way, c.advice))
+func (m *Model) showWithWay(c status.Caption, way string) {
+	m.Status.Explain(subject.Sentences(c.Body, way, c.Advice))
 	if way != "" && m.cutsStatus() {
-		m.explain(subject.Sentences(way, c.body, c.advice))
+		m.Status.Explain(subject.Sentences(way, c.Body, c.Advice))
 	}
-	c.text = m.status.Note
-	m.told = c
+	c.Text = m.Status.Current().Note
+	m.Status.SetCaption(c)
 }
 
 // openCaption shows the whole text of the status in a dialog, and the reasons for which it has had no room.
 func openCaption(m *Model) {
 	text := scene.Caption(m.Frame())
-	if text == m.told.text {
-		text = subject.Sentences(text, m.told.unsaid)
+	if text == m.Status.Caption().Text {
+		text = subject.Sentences(text, m.Status.Caption().Unsaid)
 	}
 	m.OpenText(m.T("caption"), cmp.Or(text, m.T("this step has no caption")))
 }
 
 // replaceStaleCaption names the selected node instead of a caption whose node the frame has left.
 func (m *Model) replaceStaleCaption() {
-	isShown := m.status.Explains && m.status.Note == m.told.text
-	isAtRest := !m.playing() && !m.Busy()
-	if isShown && isAtRest && m.told.node != m.selected && m.told.node != m.situation().Node() {
+	isShown := m.Status.Current().Explains && m.Status.Current().Note == m.Status.Caption().Text
+	isAtRest := !m.Viewer.Playing() && !m.Busy()
+	if isShown && isAtRest && m.Status.Caption().Node != m.Viewer.Selected() && m.Status.Caption().Node != m.Viewer.Situation().Node() {
 		m.announceNode()
 	}
 }
@@ -103,7 +94,7 @@ func (m *Model) replaceStaleCaption() {
 // command comes before that of a step, unless it is the position, which the header of a recording has.
 func (labMode) tell(m *Model, _ int) {
 	c := m.caption(subject.Voice{})
-	hasNote := m.status.Note != "" && !(m.mode.Traits().ReadOnly && m.situation().WentByStep(m.arrival()))
+	hasNote := m.Status.Current().Note != "" && !(m.mode.Traits().ReadOnly && m.Viewer.Situation().WentByStep(m.arrival()))
 	if c.Topic >= subject.Ready || !hasNote {
 		m.showCaption(c, "")
 	}
@@ -112,28 +103,28 @@ func (labMode) tell(m *Model, _ int) {
 // adviseRestart names the key that restarts the node which has crashed in the shown step. It returns "" for none, and if the
 // story has ended, because the narrator then names that key itself.
 func adviseRestart(m *Model) string {
-	down, isClear := m.nodeToRestart()
-	was := m.trace.step(max(m.at-1, m.trace.oldest)).View.Node(down) // nil if this step has added it
+	down, isClear := nodeToRestart(&m.Viewer)
+	was := m.Viewer.Step(max(m.Viewer.At()-1, m.Viewer.Oldest())).View.Node(down) // nil if this step has added it
 	hasJustCrashed := down != 0 && (was == nil || was.Up)
-	if canRestart := isClear && !m.playing() && !m.Past(); !hasJustCrashed || !canRestart {
+	if canRestart := isClear && !m.Viewer.Playing() && !m.Viewer.Past(); !hasJustCrashed || !canRestart {
 		return ""
 	}
-	if m.storyAt(m.at).Ended && !faultrow.HasCut(m.view()) {
+	if storyAt(&m.Viewer, m.Viewer.At()).Ended && !faultrow.HasCut(m.Viewer.View()) {
 		return ""
 	}
-	return m.F("Press %s to restart it.", m.KeyOf(keyaction.Restart))
+	return m.F("Press %s to restart it.", m.Keys.Of(keyaction.Restart))
 }
 
 // whatIdleCanDo names the keys that change an idle cluster.
 func whatIdleCanDo(m *Model) string {
 	canChoose := m.offersKey(keyaction.Put) && m.Allows(keyaction.Put.Name()) && tickAdvice(m) != ""
-	if canChoose && m.situation().ShowsIdleHeartbeats(m.arrival()) {
-		return m.F("To get past them, press %s for a put, or %s for a whole tick.", m.KeyOf(keyaction.Put), m.KeyOf(keyaction.NextTick))
+	if canChoose && m.Viewer.Situation().ShowsIdleHeartbeats(m.arrival()) {
+		return m.F("To get past them, press %s for a put, or %s for a whole tick.", m.Keys.Of(keyaction.Put), m.Keys.Of(keyaction.NextTick))
 	}
 	if canChoose {
-		return m.F("Press %s to write a key, or %s for a whole tick.", m.KeyOf(keyaction.Put), m.KeyOf(keyaction.NextTick))
+		return m.F("Press %s to write a key, or %s for a whole tick.", m.Keys.Of(keyaction.Put), m.Keys.Of(keyaction.NextTick))
 	}
-	return cmp.Or(tickAdvice(m), m.F("Press %s to watch the heartbeats.", m.KeyOf(keyaction.Play)))
+	return cmp.Or(tickAdvice(m), m.F("Press %s to watch the heartbeats.", m.Keys.Of(keyaction.Play)))
 }
 
 // showNews names the events of the mode's news in the status row, unless that row has another text. So a reader sees
@@ -144,20 +135,20 @@ func showNews(m *Model, f *frame.Frame) {
 	if step == 0 || f.Status != (frame.Status{}) || m.showsPlainRing() {
 		return
 	}
-	in := m.situation()
+	in := m.Viewer.Situation()
 	hasReady := f.Page == frame.ClusterPage && (!m.hasLesson() || m.mode.Lesson().Detail().HasReady()) || f.Page == frame.ReadyPage
-	if hasReady && !in.Plays && !in.Passes && in.IsOfOther(m.trace.step(step)) {
+	if hasReady && !in.Plays && !in.Passes && in.IsOfOther(m.Viewer.Step(step)) {
 		return
 	}
 	const margins = 4
-	news := grid.FirstClause(in.News(m.Language, m.trace.step(step)), m.width-margins)
+	news := grid.FirstClause(in.News(m.Language, m.Viewer.Step(step)), m.width-margins)
 	f.Status = frame.Status{Explains: true, Note: grid.ClipWords(news, m.width-margins)}
 }
 
 // showsPlainRing reports whether a lesson has the ring for beginners. Its messages speak for themselves, and a caption would
 // have words that the lesson has not explained.
 func (m *Model) showsPlainRing() bool {
-	return m.hasLesson() && m.showsRing() && !m.mode.Lesson().Detail().HasReady()
+	return m.hasLesson() && showsRing(m) && !m.mode.Lesson().Detail().HasReady()
 }
 
 // shownHints has the step at which each hint was shown first.
@@ -173,4 +164,61 @@ func (h *shownHints) once(at int, hint string) string {
 	}
 	(*h)[hint] = at
 	return hint
+}
+
+// spoken has the texts of a screen for a screen reader, which reads each one when it changes. Any of them can be "".
+type spoken struct {
+	// lesson is the step with its question, or its result.
+	lesson string
+	// status is the narrator's sentence, or the answer of a command.
+	status string
+	// dialog is the text of a dialog, and choice the selected item of a menu.
+	dialog, choice string
+}
+
+// spokenOf returns the texts of a frame of the screen.
+func spokenOf(m *Model, f *frame.Frame) (s spoken) {
+	if f.Home != nil {
+		s.dialog, s.choice, s.status = f.Home.About, spokenItem(f.Home.Menu[f.Home.Chosen]), f.Home.Note
+	} else {
+		s.status = spokenStatus(m, f)
+		if f.Lesson != nil {
+			s.lesson = lessonview.Spoken(m.Language, f.Lesson)
+		}
+	}
+	if d := f.Dialog; d != nil {
+		s.dialog, s.choice = spokenDialog(d)
+	}
+	return s
+}
+
+// spokenStatus leaves out what changes faster than it can be read.
+func spokenStatus(m *Model, f *frame.Frame) string {
+	switch events := f.Step(f.At).Events; {
+	case f.Status.Busy, m.mode.PlaysStep(m):
+		return ""
+	case f.Status.Note != "":
+		return f.Status.Note
+	case m.Status.Current().Line != "" && !m.Player.On() && len(events) > 0:
+		return m.Say(events[0])
+	}
+	return ""
+}
+
+func spokenDialog(d *frame.Dialog) (text, choice string) {
+	lines := []string{d.Title}
+	for _, l := range d.Lines {
+		lines = append(lines, strings.Join(say.Each(l, func(p frame.Part) string { return p.Text }), " "))
+	}
+	switch {
+	case len(d.Menu) > 0:
+		choice = spokenItem(d.Menu[d.Chosen]) + " " + d.Note
+	case len(d.Fields) > 0:
+		choice = d.Fields[d.Field].Name + " " + d.Note
+	}
+	return strings.Join(lines, "\n"), choice
+}
+
+func spokenItem(it frame.MenuItem) string {
+	return status.OneLine(it.Key + " " + it.Does + ", " + it.Line + " " + it.Disabled)
 }

@@ -18,7 +18,7 @@ const electedScript = "cluster seed=1\nuntil leader != 0\nsettle\n"
 func (s *screen) caption(text string) {
 	s.T.Helper()
 	if st := s.M.Frame().Status; !st.Explains || st.Line != "" || st.Note == "" || !strings.Contains(st.Note, text) {
-		s.T.Fatalf("step %d has the status %+v, want a caption with %q", s.M.at, st, text)
+		s.T.Fatalf("step %d has the status %+v, want a caption with %q", s.M.Viewer.At(), st, text)
 	}
 }
 
@@ -31,9 +31,9 @@ func TestTheKeyForTheNextReadyShowsTheHeartbeatsOfAnIdleCluster(t *testing.T) {
 		s.Shows("MsgHeartbeat")
 	}
 	s.Press("S")
-	at := s.M.at
-	if s.Do("next"); s.M.at != at+320 {
-		t.Errorf("the command has made %d steps, want 320", s.M.at-at)
+	at := s.M.Viewer.At()
+	if s.Do("next"); s.M.Viewer.At() != at+320 {
+		t.Errorf("the command has made %d steps, want 320", s.M.Viewer.At()-at)
 	}
 	s.Do("crash 3")
 	s.Press(")")
@@ -56,11 +56,11 @@ func TestEachStepHasAShortCaptionOfItsOwn(t *testing.T) {
 	s, position := withFlags(t), regexp.MustCompile(`(entry |entries |…)?\d+/\d+`)
 	isFraction := func(found []string) bool { return found[1] == "" }
 	check := func(key string) {
-		before := s.M.status.Note
+		before := s.M.Status.Current().Note
 		s.Press(key)
 		s.caption("")
-		if note := s.M.status.Note; note == before || grid.Width(note) > 150 || slices.ContainsFunc(position.FindAllStringSubmatch(note, -1), isFraction) {
-			t.Errorf("after %q, step %d has the caption %q; before, it was %q", key, s.M.at, note, before)
+		if note := s.M.Status.Current().Note; note == before || grid.Width(note) > 150 || slices.ContainsFunc(position.FindAllStringSubmatch(note, -1), isFraction) {
+			t.Errorf("after %q, step %d has the caption %q; before, it was %q", key, s.M.Viewer.At(), note, before)
 		}
 	}
 	for _, line := range []string{"", "put x 1", "remove 1"} {
@@ -107,8 +107,8 @@ func TestAScreenWithoutNarratorAnswersKeysButTellsNoStory(t *testing.T) {
 	s := elected(t, 80, 24)
 	for _, key := range []string{"t", "S", "T", "c"} {
 		s.Press(key)
-		if s.caption(""); strings.Contains(s.M.status.Note, "election timeout ends first") || strings.Contains(s.M.status.Note, "steps") {
-			t.Errorf("%q has the caption %q", key, s.M.status.Note)
+		if s.caption(""); strings.Contains(s.M.Status.Current().Note, "election timeout ends first") || strings.Contains(s.M.Status.Current().Note, "steps") {
+			t.Errorf("%q has the caption %q", key, s.M.Status.Current().Note)
 		}
 	}
 }
@@ -130,7 +130,7 @@ func TestAPictureOfAScriptHasACaption(t *testing.T) {
 
 func TestAClusterWithoutAQuorumIsNotCalledIdle(t *testing.T) {
 	s := openNarrated(t, electedScript)
-	leader := s.M.view().Leader()
+	leader := s.M.Viewer.View().Leader()
 	s.Do(fmt.Sprint("crash ", uint64(leader%3+1)), fmt.Sprint("crash ", uint64((leader+1)%3+1)))
 	s.Press(")", ")")
 	s.caption("No new Ready has come")
@@ -150,8 +150,8 @@ func TestTheFirstStepHasNoListOfStarts(t *testing.T) {
 
 func TestTheKeyForTheNextReadyMovesTheClockOfASingleNode(t *testing.T) {
 	s := openNarrated(t, "cluster nodes=1\nuntil leader != 0\nsettle\n")
-	before := s.M.view().Tick
-	if s.Press(")"); s.M.view().Tick == before {
+	before := s.M.Viewer.View().Tick
+	if s.Press(")"); s.M.Viewer.View().Tick == before {
 		t.Errorf("the clock stays at tick %d", before)
 	}
 	s.caption("The cluster is idle.")

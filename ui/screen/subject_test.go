@@ -31,8 +31,8 @@ var titleWithNode = regexp.MustCompile(`── (?:Ready|Ready #\d+|start) of ([^
 func (a *agreement) problem(m *Model) string {
 	f := m.Frame()
 	node := f.ReadyNode()
-	showsRequest := m.chosen && !f.Pinned && node == m.asked
-	if (f.Pinned || !m.playing()) && node != f.Selected && !showsRequest {
+	showsRequest := m.Viewer.Choice().Chosen && !f.Pinned && node == m.Viewer.Choice().Asked
+	if (f.Pinned || !m.Viewer.Playing()) && node != f.Selected && !showsRequest {
 		return fmt.Sprintf("%v has the frame, and %v the Ready", f.Selected, node)
 	}
 	if slices.ContainsFunc(f.Ready, func(s *view.Step) bool { return s.Node != node }) {
@@ -44,7 +44,7 @@ func (a *agreement) problem(m *Model) string {
 			return fmt.Sprintf("the title names %s, but the Ready is that of %v", title[1], node)
 		}
 	}
-	isLessonNews := m.hasLesson() && (m.playing() || title == nil) // they stay for a while, and are about any node
+	isLessonNews := m.hasLesson() && (m.Viewer.Playing() || title == nil) // they stay for a while, and are about any node
 	if !f.Status.Explains || isLessonNews {
 		return ""
 	}
@@ -52,12 +52,12 @@ func (a *agreement) problem(m *Model) string {
 }
 
 func (a *agreement) problemOfCaption(m *Model, f *frame.Frame) string {
-	line, caption := m.storyAt(m.at), f.Status.Note
+	line, caption := storyAt(&m.Viewer, m.Viewer.At()), f.Status.Note
 	for _, ofCluster := range []string{m.Say(line.Text), m.Say(line.Heartbeats)} {
 		caption = strings.Replace(caption, ofCluster, "", 1)
 	}
-	saysPin := (f.Pinned || m.chosen) && strings.Contains(caption, "screen stays on "+f.Node(f.Selected))
-	for _, n := range m.view().Nodes {
+	saysPin := (f.Pinned || m.Viewer.Choice().Chosen) && strings.Contains(caption, "screen stays on "+f.Node(f.Selected))
+	for _, n := range m.Viewer.View().Nodes {
 		for _, sentence := range sentencesAbout(m, n.ID) {
 			switch {
 			case !strings.Contains(sentence, f.Node(n.ID)) || !strings.Contains(caption, sentence):
@@ -74,12 +74,12 @@ func (a *agreement) problemOfCaption(m *Model, f *frame.Frame) string {
 // sentencesAbout returns what a caption can say about the last Ready of a node, and about its recent steps.
 func sentencesAbout(m *Model, id view.NodeID) (all []string) {
 	const recent = 12
-	if steps := frame.ReadySteps(m.Step, id, m.Oldest(), m.at); steps != nil {
-		all = append(all, m.Say(story.ReadyAt(m.Step, m.Oldest(), steps[0].Step)))
+	if steps := frame.ReadySteps(m.Viewer.Step, id, m.Viewer.Oldest(), m.Viewer.At()); steps != nil {
+		all = append(all, m.Say(story.ReadyAt(m.Viewer.Step, m.Viewer.Oldest(), steps[0].Step)))
 	}
-	for at := m.at; at > max(m.Oldest(), m.at-recent); at-- {
-		if s := m.Step(at); s.Node == id {
-			all = append(all, m.Say(story.Step(&m.Step(at-1).View, s)), m.situation().News(m.Language, s))
+	for at := m.Viewer.At(); at > max(m.Viewer.Oldest(), m.Viewer.At()-recent); at-- {
+		if s := m.Viewer.Step(at); s.Node == id {
+			all = append(all, m.Say(story.Step(&m.Viewer.Step(at-1).View, s)), m.Viewer.Situation().News(m.Language, s))
 		}
 	}
 	return all
@@ -101,8 +101,8 @@ func (a *agreement) agreesAfterRandomKeys(s *screen, seed uint64, presses int) {
 	}
 	u.Press("1")
 	for range presses {
-		keys, played, before := subjectKeys[u.IntN(len(subjectKeys))], u.M.Plays(), u.M.Frame().ReadyNode()
-		awaitsReady := slices.ContainsFunc(u.M.view().Nodes, func(n *view.Node) bool { return n.ReadyWaiting })
+		keys, played, before := subjectKeys[u.IntN(len(subjectKeys))], u.M.Player.On(), u.M.Frame().ReadyNode()
+		awaitsReady := slices.ContainsFunc(u.M.Viewer.View().Nodes, func(n *view.Node) bool { return n.ReadyWaiting })
 		if keys == ")" && u.M.mode.Traits().realTime && !awaitsReady { // an idle live cluster would tick for seconds
 			keys = "("
 		}
@@ -115,7 +115,7 @@ func (a *agreement) agreesAfterRandomKeys(s *screen, seed uint64, presses int) {
 			u.fail("the pause has replaced the Ready of %v by that of %v", before, now)
 		}
 		check()
-		for i := u.IntN(8); i > 0 && u.M.playing(); i-- {
+		for i := u.IntN(8); i > 0 && u.M.Viewer.Playing(); i-- {
 			u.passTime()
 			u.M.overlay = nil
 			check()
@@ -189,10 +189,10 @@ func (a *agreement) agreesInStep(s *lessonScreen, step int) {
 		s.Press("1")
 	}
 	s.Press(" ")
-	for i := 0; i < 4 && s.M.Plays(); i++ {
+	for i := 0; i < 4 && s.M.Player.On(); i++ {
 		s.PlayNext()
 	}
-	if s.M.Plays() {
+	if s.M.Player.On() {
 		for _, key := range []string{"P", "left"} {
 			s.Press(key)
 			check(a.problem(s.M))
@@ -220,7 +220,7 @@ func problemOfText(m *Model) string {
 	}
 	text := lessonview.Spoken(m.Language, &shown)
 	isNamed := func(n *view.Node) bool { return strings.Contains(text, n.ID.String()) }
-	if slices.ContainsFunc(m.view().Nodes, isNamed) && !isNamed(m.view().Node(f.ReadyNode())) {
+	if slices.ContainsFunc(m.Viewer.View().Nodes, isNamed) && !isNamed(m.Viewer.View().Node(f.ReadyNode())) {
 		return fmt.Sprintf("the text does not name %v, whose Ready is shown", f.ReadyNode())
 	}
 	return ""

@@ -24,7 +24,7 @@ func (s *screen) captionsOf(key string, times int) string {
 	var all []string
 	for range times {
 		s.Press(key)
-		all = append(all, s.M.status.Note)
+		all = append(all, s.M.Status.Current().Note)
 	}
 	return strings.Join(all, "\n")
 }
@@ -89,7 +89,7 @@ func TestACrashSaysThatRaftexampleWouldLoseTheSnapshot(t *testing.T) {
 		s := openLed(t, "")
 		s.Press("alt+1", "f", "S")
 		s.Enter(labtest.Lines(script + "; crash 1")...)
-		if got := s.M.status.Note; strings.Contains(got, "raftexample would lose it") != want {
+		if got := s.M.Status.Current().Note; strings.Contains(got, "raftexample would lose it") != want {
 			t.Errorf("after %s, the caption is %q", script, got)
 		}
 	}
@@ -123,20 +123,20 @@ func loggedSwitch(step *view.Step) (quorum string) {
 
 // checkSwitchesAreTold presses the key for the next Ready, and compares its caption with the switches that it has passed.
 func (s *screen) checkSwitchesAreTold() (told int) {
-	from := s.M.at
+	from := s.M.Viewer.At()
 	s.Press(")")
 	last := map[view.NodeID]string{}
-	for at := from + 1; at <= s.M.at; at++ {
-		step := s.M.Step(at)
-		was, n := s.M.Step(at-1).View.Node(step.Node), step.View.Node(step.Node)
+	for at := from + 1; at <= s.M.Viewer.At(); at++ {
+		step := s.M.Viewer.Step(at)
+		was, n := s.M.Viewer.Step(at-1).View.Node(step.Node), step.View.Node(step.Node)
 		if quorum := loggedSwitch(step); quorum != "" && was.Up && was.Config.String() != n.Config.String() {
 			last[step.Node] = Unless(n.Removed, quorum)
 		}
 	}
 	for id, quorum := range last {
 		sentence := regexp.MustCompile(fmt.Sprintf(`%v( n\d)* (applied [^.]*%s|has the members of a snapshot, and counts %[2]s|has applied entry \S+ which removes it)\.`, id, quorum))
-		if st := s.M.status; !sentence.MatchString(st.Note) && !st.Error {
-			s.T.Fatalf("%v has switched to %q, but the caption is %q after\n%s", id, quorum, st.Note, strings.Join(s.M.state.Commands, "; "))
+		if st := s.M.Status.Current(); !sentence.MatchString(st.Note) && !st.Error {
+			s.T.Fatalf("%v has switched to %q, but the caption is %q after\n%s", id, quorum, st.Note, strings.Join(s.M.Viewer.State().Commands, "; "))
 		}
 	}
 	return len(last)
@@ -150,7 +150,7 @@ func TestNoSwitchPassesUntold(t *testing.T) {
 	for seed := range labtest.Size(2, labtest.Rounds(10)) {
 		r, s, told := rand.New(rand.NewPCG(uint64(seed), 0)), openLed(t, fmt.Sprint(settings[seed%len(settings)], " seed=", seed+1)), 0
 		for round := range 6 {
-			v, lines := s.M.view(), []string{changes[r.IntN(len(changes))], faults[r.IntN(len(faults))]}
+			v, lines := s.M.Viewer.View(), []string{changes[r.IntN(len(changes))], faults[r.IntN(len(faults))]}
 			if round == 0 {
 				lines = []string{"change +F -N"}
 			}
@@ -211,8 +211,8 @@ func TestAChangeThatHasWaitedKeepsItsNode(t *testing.T) {
 
 func (s *screen) checkChangeIsReplaced() {
 	s.T.Helper()
-	if e := s.M.Step(s.M.at).Refusal(); e == nil || !e.ReplacedChange() {
-		s.T.Fatalf("raft has not replaced the change after %q:\n%s", s.M.state.Commands, s.M.View())
+	if e := s.M.Viewer.Step(s.M.Viewer.At()).Refusal(); e == nil || !e.ReplacedChange() {
+		s.T.Fatalf("raft has not replaced the change after %q:\n%s", s.M.Viewer.State().Commands, s.M.View())
 	}
 }
 
@@ -223,7 +223,7 @@ func TestEachRowOfTheMenuBeginsWithANodeToWhichItApplies(t *testing.T) {
 	s.Press("alt+3", "m")
 	s.Shows("promote n4", "remove the leader n3", "leadership to n2", "add the removed n1 again")
 	s.Press("A")
-	if got := s.M.state.Commands; got[len(got)-1] != "add 1 again" {
+	if got := s.M.Viewer.State().Commands; got[len(got)-1] != "add 1 again" {
 		t.Errorf("the commands are %q", got)
 	}
 	s.Do("settle")
@@ -241,7 +241,7 @@ func TestTheKeyRestartsARemovedNode(t *testing.T) {
 	s.Do("remove 1", "settle")
 	s.Press("alt+2", "R")
 	s.Shows("select n1")
-	if s.Press("alt+1", "R"); !s.M.view().Node(1).Up {
+	if s.Press("alt+1", "R"); !s.M.Viewer.View().Node(1).Up {
 		t.Errorf("n1 is down:\n%s", s.M.View())
 	}
 }
@@ -285,7 +285,7 @@ func TestViewOneSaysWhoUsesWhichConfiguration(t *testing.T) {
 func TestTheRingNamesTheNewestDifferenceWhole(t *testing.T) {
 	t.Parallel()
 	s := openLed(t, "nodes=5")
-	s.M.ring = true
+	s.M.Viewer.SetRing(true)
 	s.Do("isolate 1", "change ~2", "settle", "add 6", "until 6 in node(3).voters")
 	hasInOrder(t, s.M.View(), "n6 is a voter for n2 n3 n5, not for n1 n4", "n2 still a voter for n1, not for n2…n5")
 }
@@ -295,7 +295,7 @@ func TestATickSaysThatTheLastNodeHasStopped(t *testing.T) {
 	s := openLed(t, "")
 	s.Do("remove 1", "settle", "crash 2", "crash 3", "restart 1")
 	s.Press(".")
-	if s.Shows("the last running node has stopped", "restarts"); s.M.status.Error {
+	if s.Shows("the last running node has stopped", "restarts"); s.M.Status.Current().Error {
 		t.Error("the end of the tick is shown as an error")
 	}
 }

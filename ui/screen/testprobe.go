@@ -52,22 +52,22 @@ func (p *Probe) SetMaxWait(d time.Duration) { p.Top().maxWait = d }
 // Idle reports whether the visible screen waits for nothing but timers.
 func (p *Probe) Idle() bool {
 	m := p.Top()
-	searches := m.found != nil && m.found.Done(m.trace.len) < 100
+	searches := m.Viewer.Found() != nil && m.Viewer.Found().Done(m.Viewer.Len()) < 100
 	readsCourse := m.home != nil && m.home.lessons == ""
-	return !m.Busy() && !m.known.looking && !searches && !readsCourse
+	return !m.Busy() && !m.lookups.looking && !searches && !readsCourse
 }
 
 // EndMotion shows the still picture of the step.
 func (p *Probe) EndMotion() {
 	m := p.Top()
-	m.play.Motion.Stop()
+	m.Player.Motion.Stop()
 	m.transit = transit{}
 }
 
 // PlayerTimer returns the message of the player's timer, and the time after which it would come.
 func (p *Probe) PlayerTimer() (tea.Msg, time.Duration) {
 	m := p.Top()
-	return m.play.Due(m.playSteps), m.untilNextStep()
+	return m.Player.Due(m.playSteps), m.untilNextStep()
 }
 
 // OpenPrompt opens the prompt with a text, in place of any dialog or menu.
@@ -76,7 +76,7 @@ func (p *Probe) OpenPrompt(text string) { p.Top().openPrompt(text) }
 // UnsuppliedKeys returns the names of the lesson's keys that have neither an action nor a refusal on the visible screen.
 func (p *Probe) UnsuppliedKeys() (names []string) {
 	m := p.Top()
-	for _, b := range m.keys {
+	for _, b := range m.Keys.keys {
 		if b.place == onLesson && b.do == nil && b.whyNot(m) == "" {
 			names = append(names, b.id.Name())
 		}
@@ -86,3 +86,9 @@ func (p *Probe) UnsuppliedKeys() (names []string) {
 
 // Drawn returns the frame of the visible screen, with the places of its items.
 func (p *Probe) Drawn() *frame.Frame { return p.Top().drawn() }
+
+// TopStatus returns the status row of the visible screen.
+func (p *Probe) TopStatus() frame.Status { return p.Top().Status.Current() }
+
+// Plays reports whether the player of the visible screen is on.
+func (p *Probe) Plays() bool { return p.Top().Player.On() }

@@ -12,15 +12,15 @@ func (s *screen) pressTimes(count int, key string) { s.Press(slices.Repeat([]str
 
 func (s *screen) hasCaption(part string) {
 	s.T.Helper()
-	if got := s.M.status.Note; !strings.Contains(got, part) {
+	if got := s.M.Status.Current().Note; !strings.Contains(got, part) {
 		s.T.Errorf("the caption is %q, and lacks %q", got, part)
 	}
 }
 
 func (s *screen) hasFrameOn(id view.NodeID) {
 	s.T.Helper()
-	if s.M.selected != id {
-		s.T.Fatalf("the frame is on %v, want %v:\n%s", s.M.selected, id, s.M.View())
+	if s.M.Viewer.Selected() != id {
+		s.T.Fatalf("the frame is on %v, want %v:\n%s", s.M.Viewer.Selected(), id, s.M.View())
 	}
 }
 
@@ -47,10 +47,10 @@ func TestTickByTickHasOneCandidateInEachElection(t *testing.T) {
 	s := drive(t, p.Top())
 	for term := uint64(2); term <= 3; term++ {
 		s.tickUntil("an election", func(v *view.View) bool { return v.Term() == term })
-		candidate := s.M.selected
+		candidate := s.M.Viewer.Selected()
 		s.Shows("◆ candidate")
 		s.Press(".", ".")
-		if v := s.M.view(); v.Leader() != candidate || v.Term() != term {
+		if v := s.M.Viewer.View(); v.Leader() != candidate || v.Term() != term {
 			t.Fatalf("%v has not won term %d in two ticks:\n%s", candidate, term, s.M.View())
 		}
 		s.pressTimes(4, ".")
@@ -158,7 +158,7 @@ func TestAfterATickTheFrameIsOnTheLeaderOrTheChosenNode(t *testing.T) {
 	s.Press("esc", "alt+3", "c")
 	s.tickUntil("a leader", func(v *view.View) bool { return v.Leader() != 0 })
 	s.hasFrameOn(3)
-	if got, want := s.M.Frame().ReadyNode(), s.M.view().Leader(); got != want {
+	if got, want := s.M.Frame().ReadyNode(), s.M.Viewer.View().Leader(); got != want {
 		t.Errorf("the box has the Ready of %v, want that of the new leader %v", got, want)
 	}
 }

@@ -9,7 +9,7 @@ import (
 // beforeSend returns a screen whose next step sends an entry.
 func beforeSend(t *testing.T) *screen {
 	s := open(t, 80, 24, "cluster seed=1", "until leader == 3", "settle", "put x 1", "stage 3 2")
-	s.M.play.Motion.Next() // the timer of the script's last step
+	s.M.Player.Motion.Next() // the timer of the script's last step
 	return s
 }
 
@@ -30,11 +30,11 @@ func TestMotionOnlyDrawsAndThenStops(t *testing.T) {
 
 func TestAKeyDoesNotWaitForAMotion(t *testing.T) {
 	s := beforeSend(t)
-	before := s.M.at
+	before := s.M.Viewer.At()
 	s.M.Update(screentest.Runes(" "))
 	s.M.Update(screentest.Runes(" "))
-	if s.M.at != before+2 || s.M.Frame().Motion != 0 {
-		t.Errorf("two keys made %d steps, and %g of the motion is left", s.M.at-before, s.M.Frame().Motion)
+	if s.M.Viewer.At() != before+2 || s.M.Frame().Motion != 0 {
+		t.Errorf("two keys made %d steps, and %g of the motion is left", s.M.Viewer.At()-before, s.M.Frame().Motion)
 	}
 }
 
@@ -44,7 +44,7 @@ func TestNothingMovesAtHighSpeed(t *testing.T) {
 		s.Press(key)
 		s.M.Update(screentest.Runes("P"))
 		if moving := s.M.Frame().Motion > 0; moving != want {
-			t.Errorf("at speed %v, motion is %t", s.M.play.Speed, moving)
+			t.Errorf("at speed %v, motion is %t", s.M.Player.Speed, moving)
 		}
 	}
 }
@@ -65,7 +65,7 @@ func TestTheCallOpensAlsoWhereALessonLeavesNoRoomForCode(t *testing.T) {
 	s := openLesson(t, 80, 24, screentest.SmallLesson)
 	s.Press("V")
 	s.Shows("V back to the loop", "func startRaft(")
-	if s.Press("V"); s.M.zoom {
+	if s.Press("V"); s.M.Viewer.Zoomed() {
 		t.Errorf("the code pane stays alone:\n%s", s.M.View())
 	}
 }

@@ -9,6 +9,8 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/screen/keyaction"
+	"raftviz/ui/screen/status"
+	"raftviz/ui/screen/viewer"
 )
 
 // This file has the actions that go to another step, without changing the cluster.
@@ -17,14 +19,14 @@ import (
 func look(line string) Action {
 	return func(m *Model) {
 		m.Pause()
-		m.seenUpTo = max(m.seenUpTo, m.at)
+		m.Viewer.NoteSeen()
 		m.Run(line)
 	}
 }
 
 // Forward shows the next step. At the newest one, it makes a step.
 func Forward(m *Model) {
-	if m.Past() {
+	if m.Viewer.Past() {
 		m.noteDeparture(byStep)
 		look("forward")(m)
 	} else {
@@ -45,31 +47,31 @@ func (m *Model) lookAt(step int) { look(fmt.Sprintf("goto %d", step))(m) }
 const toNewest = "goto newest"
 
 func lookAtNewest(m *Model) {
-	m.cursors[frame.SpaceTimePane] = frame.Item{} // else a live cluster's screen stays there: see staysAtStep
+	m.Viewer.Deselect(frame.SpaceTimePane) // else a live cluster's screen stays there: see staysAtStep
 	look(toNewest)(m)
 }
 
 // undo takes back the last command. If the lab plays, it pauses first, because it would make the same steps again.
 func undo(m *Model) {
 	if m.isTouring() {
-		m.ShowError(m.F("a tour has no command of yours to take back; %s goes to its previous stop", m.KeyOf(keyaction.Back)))
+		m.Status.ShowError(m.F("a tour has no command of yours to take back; %s goes to its previous stop", m.Keys.Of(keyaction.Back)))
 		return
 	}
 	m.Pause()
-	branch := m.state.Branch.Name
+	branch := m.Viewer.State().Branch.Name
 	m.Begin("undo", func(out Outcome) {
 		m.report(out, 0)
 		if out.Err != nil {
 			return
 		}
-		m.status = frame.Status{Line: out.Line, Note: m.joined(strings.TrimSpace(m.Say(out.Output)), m.F("%s runs it again", m.KeyOf(keyaction.Redo)))}
+		m.Status.Show(frame.Status{Line: out.Line, Note: m.Status.Join(strings.TrimSpace(m.Say(out.Output)), m.F("%s runs it again", m.Keys.Of(keyaction.Redo)))})
 		m.returnToOrigin(branch)
 	})
 }
 
 // redo runs the command again that undo has taken back.
 func redo(m *Model) {
-	before := m.at
+	before := m.Viewer.At()
 	m.Begin("redo", func(out Outcome) {
 		m.report(out, 0)
 		if m.mode.Traits().narrated && !m.hasResult(out) {
@@ -78,14 +80,14 @@ func redo(m *Model) {
 	})
 }
 
-func lookAtOldest(m *Model) { m.lookAt(m.trace.oldest) }
+func lookAtOldest(m *Model) { m.lookAt(m.Viewer.Oldest()) }
 
 // lookAtConflict goes to the step in which the violation was found, or from there to the earlier
 // step that it contradicts. It says which property is violated, and names both steps.
 func lookAtConflict(m *Model) {
-	v := m.violation()
+	v := violation(&m.Viewer)
 	step := v.Steps[1]
-	if m.at == step {
+	if m.Viewer.At() == step {
 		step = v.Steps[0]
 	}
 	m.Pause()
@@ -94,16 +96,16 @@ func lookAtConflict(m *Model) {
 		if out.Err != nil {
 			return
 		}
-		m.status.Note = m.Say(v)
+		m.Status.SetNote(m.Say(v))
 		if m.cutsStatus() {
-			m.OpenText(out.Line, m.status.Note)
+			m.OpenText(out.Line, m.Status.Current().Note)
 		}
 	})
 }
 
 // stepKind is a kind of step that a key goes back over.
 type stepKind struct {
-	is func(t *trace, i int) bool
+	is func(v *viewer.Viewer, i int) bool
 	// none says that there is no such step, and line is the command that makes one. noneNear says that there is none in the last
 	// frame.LookBack steps.
 	none, noneNear say.Word
@@ -116,22 +118,22 @@ var (
 	rounds     = stepKind{beginsRound, "no node ticked before this step", "no node ticked in the last %s steps"}
 )
 
-func ofKind(k view.Kind) func(*trace, int) bool {
-	return func(t *trace, i int) bool { return t.step(i).Kind == k }
+func ofKind(k view.Kind) func(*viewer.Viewer, int) bool {
+	return func(v *viewer.Viewer, i int) bool { return v.Step(i).Kind == k }
 }
 
 // beginsRound reports whether a step is the first tick of a round. The nodes tick one after
 // another, in the order of their numbers.
-func beginsRound(t *trace, i int) bool {
-	s, before := t.step(i), t.step(max(i-1, 0))
+func beginsRound(v *viewer.Viewer, i int) bool {
+	s, before := v.Step(i), v.Step(max(i-1, 0))
 	return s.Kind == view.KindTick && (before.Kind != view.KindTick || before.Node >= s.Node)
 }
 
 // last returns the last step of this kind up to number `at`. It searches frame.LookBack steps, and
 // returns 0 if none is of this kind. Step 0 itself never is.
-func (k stepKind) last(t *trace, at int) int {
-	for i := at; i > max(at-frame.LookBack, t.oldest); i-- {
-		if k.is(t, i) {
+func (k stepKind) last(v *viewer.Viewer, at int) int {
+	for i := at; i > max(at-frame.LookBack, v.Oldest()); i-- {
+		if k.is(v, i) {
 			return i
 		}
 	}
@@ -140,19 +142,19 @@ func (k stepKind) last(t *trace, at int) int {
 
 // backOver returns the action that goes to the step before the last one of this kind.
 func backOver(k stepKind) Action {
-	return func(m *Model) { m.lookAt(k.last(&m.trace, m.at) - 1) }
+	return func(m *Model) { m.lookAt(k.last(&m.Viewer, m.Viewer.At()) - 1) }
 }
 
 // whyNone returns a function that says why backOver(k) can do nothing.
 func whyNone(k stepKind) Reason {
 	return func(m *Model) string {
 		switch {
-		case k.last(&m.trace, m.at) > 0:
+		case k.last(&m.Viewer, m.Viewer.At()) > 0:
 			return ""
-		case m.at-m.trace.oldest < frame.LookBack:
+		case m.Viewer.At()-m.Viewer.Oldest() < frame.LookBack:
 			return m.Say(k.none)
 		}
-		return m.F(string(k.noneNear), thousands(frame.LookBack))
+		return m.F(string(k.noneNear), status.Thousands(frame.LookBack))
 	}
 }
 
@@ -160,17 +162,17 @@ func whyNone(k stepKind) Reason {
 // says that there is no such step, and line is the command that makes one.
 func toNext(is func(*view.Step) bool, none say.Word, line string) Action {
 	return func(m *Model) {
-		for i := m.at + 1; i <= m.trace.newest(); i++ {
-			if s := m.trace.step(i); s.Node == m.selected && is(s) {
+		for i := m.Viewer.At() + 1; i <= m.Viewer.Newest(); i++ {
+			if s := m.Viewer.Step(i); s.Node == m.Viewer.Selected() && is(s) {
 				m.lookAt(i)
 				return
 			}
 		}
-		problem := m.F(string(none), m.selected)
+		problem := m.F(string(none), m.Viewer.Selected())
 		if whyNoChange(m) == "" {
-			problem = m.joined(problem, m.F("the command :%s starts a branch here", m.lineFor(line)))
+			problem = m.Status.Join(problem, m.F("the command :%s starts a branch here", lineFor(&m.Viewer, line)))
 		}
-		m.ShowError(problem)
+		m.Status.ShowError(problem)
 	}
 }
 
@@ -187,15 +189,15 @@ func endsReady(s *view.Step) bool {
 func isTick(s *view.Step) bool { return s.Kind == view.KindTick }
 
 func lookAtSelected(m *Model) {
-	step, _ := m.selectedStep()
+	step, _ := selectedStep(&m.Viewer)
 	m.lookAt(step)
 }
 
 func whyNoSelectedStep(m *Model) string {
-	switch step, ok := m.selectedStep(); {
+	switch step, ok := selectedStep(&m.Viewer); {
 	case !ok:
-		return m.F("the selected item has no step; %s and %s select another one", m.KeyOf(keyaction.Down), m.KeyOf(keyaction.Up))
-	case step == m.at:
+		return m.F("the selected item has no step; %s and %s select another one", m.Keys.Of(keyaction.Down), m.Keys.Of(keyaction.Up))
+	case step == m.Viewer.At():
 		return m.F("this is step %d already", step)
 	}
 	return ""
@@ -203,9 +205,9 @@ func whyNoSelectedStep(m *Model) string {
 
 // sentIn returns the step that sent a message that is in flight at step `at`. If none of the last
 // frame.LookBack steps did, it returns at.
-func (t *trace) sentIn(message, at int) int {
-	for i := min(at, t.newest()); i >= t.oldest && i > at-frame.LookBack; i-- {
-		if sends(t.step(i), message) {
+func sentIn(v *viewer.Viewer, message, at int) int {
+	for i := min(at, v.Newest()); i >= v.Oldest() && i > at-frame.LookBack; i-- {
+		if sends(v.Step(i), message) {
 			return i
 		}
 	}
@@ -224,8 +226,8 @@ func sends(s *view.Step, message int) bool {
 // view shows only the steps around the current one.
 func (m *Model) deselectSpaceTime() {
 	const p = frame.SpaceTimePane
-	m.tops[p] = 0
-	if m.cursors[p] != (frame.Item{}) && (m.page != frame.SpaceTimePage || m.width == 0 || m.drawn().Tops[p] != 0) {
-		m.cursors[p] = frame.Item{}
+	m.Viewer.Scroll(p, 0)
+	if m.Viewer.Item(p) != (frame.Item{}) && (m.Viewer.Page() != frame.SpaceTimePage || m.width == 0 || m.drawn().Tops[p] != 0) {
+		m.Viewer.Deselect(p)
 	}
 }

@@ -16,24 +16,24 @@ func TestGoThereShowsTheStepThatSentTheMessage(t *testing.T) {
 	s.Do("until leader != 0", "run 30")
 	s.Press("4", "o")
 	s.Status("", "the selected item has no step")
-	for s.M.cursors[frame.SpaceTimePane].Kind != frame.Message {
+	for s.M.Viewer.Item(frame.SpaceTimePane).Kind != frame.Message {
 		s.Press("k")
 	}
-	chosen := s.M.cursors[frame.SpaceTimePane]
+	chosen := s.M.Viewer.Item(frame.SpaceTimePane)
 	s.Press("o")
-	step := s.M.trace.step(s.M.at)
-	if !sends(step, int(chosen.Number)) || s.M.at != chosen.Step || step.Stage != view.Send {
-		t.Fatalf("step %d did not send #%d", s.M.at, chosen.Number)
+	step := s.M.Viewer.Step(s.M.Viewer.At())
+	if !sends(step, int(chosen.Number)) || s.M.Viewer.At() != chosen.Step || step.Stage != view.Send {
+		t.Fatalf("step %d did not send #%d", s.M.Viewer.At(), chosen.Number)
 	}
 	s.Status(fmt.Sprintf("goto %d", chosen.Step), "")
 	s.Shows("now: step", fmt.Sprintf("#%d", chosen.Number))
-	if s.M.cursors[frame.SpaceTimePane] != chosen {
-		t.Errorf("%+v is selected, want %+v", s.M.cursors[frame.SpaceTimePane], chosen)
+	if s.M.Viewer.Item(frame.SpaceTimePane) != chosen {
+		t.Errorf("%+v is selected, want %+v", s.M.Viewer.Item(frame.SpaceTimePane), chosen)
 	}
 	s.Press("o")
 	s.Status("", "this is step")
 	s.Press("O", "{") // with folds, the whole run is visible
-	if now := s.M.cursors[frame.SpaceTimePane]; now != (frame.Item{}) {
+	if now := s.M.Viewer.Item(frame.SpaceTimePane); now != (frame.Item{}) {
 		t.Errorf("%+v is selected at step 0, where it is not visible", now)
 	}
 }
@@ -42,10 +42,10 @@ func TestGoThereShowsTheStepThatSentTheMessage(t *testing.T) {
 func TestGoThereWorksInTheListOfMessages(t *testing.T) {
 	s := open(t, 120, 40, "cluster seed=42 delay=3")
 	s.Do("until leader != 0", "run 2", "put x 1", "run 2")
-	s.M.focus[frame.ClusterPage] = frame.MessagesPane
+	s.M.Viewer.Focus(frame.MessagesPane)
 	s.Press("j", "o")
-	if id := s.M.message(); !sends(s.M.trace.step(s.M.at), id) {
-		t.Errorf("step %d did not send #%d", s.M.at, id)
+	if id := selectedMessage(&s.M.Viewer); !sends(s.M.Viewer.Step(s.M.Viewer.At()), id) {
+		t.Errorf("step %d did not send #%d", s.M.Viewer.At(), id)
 	}
 }
 
@@ -55,10 +55,10 @@ func TestANewBranchDeselectsItemsItDoesNotHave(t *testing.T) {
 	s := open(t, 120, 40, "cluster seed=42")
 	s.Do("until leader != 0", "goto 0")
 	s.Press("4")
-	s.M.cursors[frame.SpaceTimePane] = frame.Item{Kind: frame.Moment, Step: s.M.trace.newest()}
+	s.M.Viewer.Select(frame.SpaceTimePane, frame.Item{Kind: frame.Moment, Step: s.M.Viewer.Newest()})
 	s.Do("tick 1")
-	if now := s.M.cursors[frame.SpaceTimePane]; now != (frame.Item{}) {
-		t.Errorf("%+v is selected, but the newest step is %d", now, s.M.trace.newest())
+	if now := s.M.Viewer.Item(frame.SpaceTimePane); now != (frame.Item{}) {
+		t.Errorf("%+v is selected, but the newest step is %d", now, s.M.Viewer.Newest())
 	}
 	s.Press("F") // F reads the step of the selected item, and must not panic
 }
@@ -71,15 +71,15 @@ func TestEveryMessageCanBeSelectedInSpaceTime(t *testing.T) {
 	s.Press("4", "O", "home")
 	seen := map[frame.Item]bool{}
 	for range 2000 {
-		now := s.M.cursors[frame.SpaceTimePane]
+		now := s.M.Viewer.Item(frame.SpaceTimePane)
 		if seen[now] {
 			break
 		}
 		seen[now] = true
 		s.Press("j")
 	}
-	if last := s.M.cursors[frame.SpaceTimePane]; last != (frame.Item{Kind: frame.Moment, Step: s.M.at}) {
-		t.Fatalf("the last item is %+v, want the newest step, %d", last, s.M.at)
+	if last := s.M.Viewer.Item(frame.SpaceTimePane); last != (frame.Item{Kind: frame.Moment, Step: s.M.Viewer.At()}) {
+		t.Fatalf("the last item is %+v, want the newest step, %d", last, s.M.Viewer.At())
 	}
 	messages := 0
 	for item := range seen {
@@ -95,8 +95,8 @@ func TestEveryMessageCanBeSelectedInSpaceTime(t *testing.T) {
 // countSent returns the number of messages that the nodes have sent.
 func countSent(m *Model) int {
 	n := 0
-	for i := range m.trace.len {
-		for _, e := range m.trace.step(i).Events {
+	for i := range m.Viewer.Len() {
+		for _, e := range m.Viewer.Step(i).Events {
 			if rd, ok := e.Subject.(*view.Ready); ok && e.Kind == view.Sent {
 				n += len(rd.Messages)
 			}
@@ -111,17 +111,17 @@ func TestKeysFindTheSelectedOneOfTwoGets(t *testing.T) {
 	s := elected(t, 120, 40)
 	s.Do("get first", "get second", "tick all")
 	s.M.showView(frame.KeyValuePage)
-	s.M.focus[frame.KeyValuePage] = frame.OperationsPane
+	s.M.Viewer.Focus(frame.OperationsPane)
 	s.Press("end", "enter")
 	s.Shows("get second")
 	s.Press("esc", "F")
 	s.Shows("the key second")
 	s.Press("esc")
 	s.M.showView(frame.KeyValuePage)
-	askedStep := s.M.cursors[frame.OperationsPane].Step
+	askedStep := s.M.Viewer.Item(frame.OperationsPane).Step
 	s.Press("o")
-	if r := s.M.trace.step(s.M.at).Events[0].Subject.(*view.Request); s.M.at != askedStep || r.Key != "second" {
-		t.Errorf("o shows step %d with a get of %q, want step %d with a get of \"second\"", s.M.at, r.Key, askedStep)
+	if r := s.M.Viewer.Step(s.M.Viewer.At()).Events[0].Subject.(*view.Request); s.M.Viewer.At() != askedStep || r.Key != "second" {
+		t.Errorf("o shows step %d with a get of %q, want step %d with a get of \"second\"", s.M.Viewer.At(), r.Key, askedStep)
 	}
 }
 
@@ -130,11 +130,11 @@ func TestTheArrowKeysPassFoldedHeartbeats(t *testing.T) {
 	s := open(t, 80, 24, "cluster seed=42", "until leader != 0", "run 150")
 	s.Press("4")
 	s.Press(slices.Repeat([]string{"k"}, 150)...)
-	if first := s.M.cursors[frame.SpaceTimePane]; first.Kind == frame.Nothing || first.Step != 0 {
+	if first := s.M.Viewer.Item(frame.SpaceTimePane); first.Kind == frame.Nothing || first.Step != 0 {
 		t.Fatalf("the up key stops at %+v, want step 0", first)
 	}
 	s.Press(slices.Repeat([]string{"j"}, 150)...)
-	if last := s.M.cursors[frame.SpaceTimePane]; last.Step != s.M.at {
-		t.Errorf("the down key stops at %+v, want step %d", last, s.M.at)
+	if last := s.M.Viewer.Item(frame.SpaceTimePane); last.Step != s.M.Viewer.At() {
+		t.Errorf("the down key stops at %+v, want step %d", last, s.M.Viewer.At())
 	}
 }

@@ -35,7 +35,7 @@ func TestTheMessageTravelsBeforeItsReadyIsShown(t *testing.T) {
 	still.M.Update(screentest.Runes(")"))
 	delivery := map[string]bool{}
 	for s.M.Update(screentest.Runes(")")); s.M.transit.on(); s.M.Update(timer(s.M.transit.next)) {
-		if s.M.trace.step(s.M.Frame().At).Kind == view.KindDeliver {
+		if s.M.Viewer.Step(s.M.Frame().At).Kind == view.KindDeliver {
 			delivery[s.M.View()] = true
 		}
 	}
@@ -48,7 +48,7 @@ func TestAKeyEndsTheMotionToTheNextReady(t *testing.T) {
 	for key, steps := range map[string]int{" ": 1, "2": 0} {
 		s := beforeSend(t)
 		s.M.Update(screentest.Runes(")"))
-		want := s.M.at + steps
+		want := s.M.Viewer.At() + steps
 		s.M.Update(screentest.Runes(key))
 		if got := s.M.Frame().At; got != want {
 			t.Errorf("%q shows step %d, want %d", key, got, want)
@@ -64,8 +64,8 @@ func TestEachPressGoesOneReadyOn(t *testing.T) {
 		busy.M.running = &running{line: "next"}
 		busy.M.Update(screentest.Runes(keys))
 		busy.Send(func() { busy.M.running = nil })
-		if moving.M.at != want.M.at || busy.M.at != want.M.at {
-			t.Errorf("%s leads to step %d, and to %d after a slow command; want %d", keys, moving.M.at, busy.M.at, want.M.at)
+		if moving.M.Viewer.At() != want.M.Viewer.At() || busy.M.Viewer.At() != want.M.Viewer.At() {
+			t.Errorf("%s leads to step %d, and to %d after a slow command; want %d", keys, moving.M.Viewer.At(), busy.M.Viewer.At(), want.M.Viewer.At())
 		}
 	}
 }
@@ -88,7 +88,7 @@ func TestGoingBackShowsTheSameCaptions(t *testing.T) {
 	var captions []string
 	for range 8 {
 		s.Press(")")
-		captions = append(captions, s.M.told.body)
+		captions = append(captions, s.M.Status.Caption().Body)
 	}
 	for _, caption := range slices.Backward(captions[:7]) {
 		s.Press("(")
@@ -100,7 +100,7 @@ func TestGoingBackShowsTheSameCaptions(t *testing.T) {
 func TestALabWithFlagsGivesEachHintOnce(t *testing.T) {
 	s, all := withFlags(t), ""
 	for range 160 {
-		all += s.M.status.Note + "\n"
+		all += s.M.Status.Current().Note + "\n"
 		s.Press(" ")
 	}
 	for _, hint := range []string{"list of things to do", "Press )", "Press p to write a key, or"} {
@@ -117,8 +117,8 @@ func TestALabWithFlagsPlaysOnAfterTheElection(t *testing.T) {
 	for range 150 {
 		s.PlayNext()
 	}
-	if s.Shows("n3 has sent heartbeats"); !s.M.play.On() {
-		t.Errorf("the lab has paused at step %d", s.M.at)
+	if s.Shows("n3 has sent heartbeats"); !s.M.Player.On() {
+		t.Errorf("the lab has paused at step %d", s.M.Viewer.At())
 	}
 }
 
@@ -141,11 +141,11 @@ func TestAUsersBindingOfTheKeysForReadiesWins(t *testing.T) {
 func TestTheKeysGoThroughTheReadiesOfARecording(t *testing.T) {
 	s := openIncident(t, 80, 24, "../../raftrec/testdata/3.6/async")
 	s.Press("1", "{", ")")
-	first := s.M.at
+	first := s.M.Viewer.At()
 	s.Press(")")
 	s.Status("next", "alpha now knows that the log up to the entry 1/3 is committed")
-	if s.Press("("); s.M.at != first {
-		t.Errorf("the screen shows step %d, want %d", s.M.at, first)
+	if s.Press("("); s.M.Viewer.At() != first {
+		t.Errorf("the screen shows step %d, want %d", s.M.Viewer.At(), first)
 	}
 	s.Do("next 10000")
 	s.Status("next 10000", "no later Ready was recorded")
@@ -184,7 +184,7 @@ func TestNextSaysWhatBecomesOfARead(t *testing.T) {
 		s, notes := openNarrated(t, strings.ReplaceAll("settle;campaign 1;settle;put x 1;settle;"+script, ";", "\n")), ""
 		for range 7 {
 			s.Press(")")
-			notes += s.M.status.Note + "\n"
+			notes += s.M.Status.Current().Note + "\n"
 		}
 		if !strings.Contains(notes, want) {
 			t.Errorf("%s: no caption has %q:\n%s", script, want, notes)
@@ -221,8 +221,8 @@ func TestTheKeyForTheNextReadyShowsTheHeartbeatsOfAnIdleLiveCluster(t *testing.T
 	s.Press(")")
 	s.caption("The cluster is idle.")
 	for range 3 {
-		before := s.M.at
-		if s.Press(")"); s.M.at == before {
+		before := s.M.Viewer.At()
+		if s.Press(")"); s.M.Viewer.At() == before {
 			t.Fatalf("the screen stays at step %d", before)
 		}
 		s.caption("The cluster is idle.")
@@ -235,15 +235,15 @@ func TestTheWayBackToTheNewestStepOfALiveClusterKeepsTheFrame(t *testing.T) {
 	t.Parallel()
 	s := openLive(t)
 	s.Do("until all(1..3, node(#).applied == 4)", "pause", "settle", "put x 1")
-	leader := s.M.view().Leader()
+	leader := s.M.Viewer.View().Leader()
 	s.Do(fmt.Sprintf("stage %d 3", leader))
-	for deadline := time.Now().Add(time.Minute); s.M.trace.kept.BeforeArrivals(s.M.at) == s.M.at; s.passTime() {
+	for deadline := time.Now().Add(time.Minute); s.M.Viewer.Kept().BeforeArrivals(s.M.Viewer.At()) == s.M.Viewer.At(); s.passTime() {
 		if time.Now().After(deadline) {
 			t.Fatal("no message has arrived")
 		}
 		time.Sleep(time.Millisecond)
 	}
-	if s.Press("{", "}"); s.M.selected != leader {
-		t.Errorf("%v has the frame, want %v, which has run the last stage", s.M.selected, leader)
+	if s.Press("{", "}"); s.M.Viewer.Selected() != leader {
+		t.Errorf("%v has the frame, want %v, which has run the last stage", s.M.Viewer.Selected(), leader)
 	}
 }

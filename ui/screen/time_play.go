@@ -17,38 +17,32 @@ import (
 
 // This file has the actions that play and pause a cluster.
 
-// Plays reports whether the player is on.
-func (s *shown) Plays() bool { return s.play.On() }
-
-// Speed returns the speed of the player.
-func (s *shown) Speed() player.Speed { return s.play.Speed }
-
 // PlayRecorded starts the player at the shown step, for steps that exist already.
 func (m *Model) PlayRecorded() {
-	m.play.Start(true)
+	m.Player.Start(true)
 	m.scheduleSteps()
 }
 
 // EndReplay stops a player that has begun with recorded steps, if none of them is left.
 func (m *Model) EndReplay() {
-	if m.play.On() && m.play.Replays() && !m.Past() {
+	if m.Player.On() && m.Player.Replays() && !m.Viewer.Past() {
 		m.Pause()
 	}
 }
 
 // scheduleSteps starts a timer for the next steps if the player is on.
 func (m *Model) scheduleSteps() {
-	if !m.play.On() {
+	if !m.Player.On() {
 		return
 	}
-	due := m.play.Due(m.playSteps)
+	due := m.Player.Due(m.playSteps)
 	m.Async(After(m.untilNextStep(), due))
 }
 
 // untilNextStep returns how long the player shows the present step.
 func (m *Model) untilNextStep() time.Duration {
 	if m.showsFinding() {
-		return cmp.Or(m.explored.stay(m), m.play.Interval())
+		return cmp.Or(m.explored.stay(m), m.Player.Interval())
 	}
 	return m.mode.Stay(m)
 }
@@ -56,16 +50,16 @@ func (m *Model) untilNextStep() time.Duration {
 // Stay shows a tick that has no effect for one frame only, so that nobody has to watch how the nodes wait. The first view
 // gives the eyes time to follow a message. The ring takes that time from the stages in which nothing travels.
 func (labMode) Stay(m *Model) time.Duration {
-	switch s := m.trace.step(m.at); {
+	switch s := m.Viewer.Step(m.Viewer.At()); {
 	case s.Kind == view.KindTick && len(s.Events) == 1:
 		return player.Frame
-	case m.page != frame.ClusterPage || m.play.Speed > player.Normal:
+	case m.Viewer.Page() != frame.ClusterPage || m.Player.Speed > player.Normal:
 	case slices.ContainsFunc(s.Events, travels):
-		return max(m.play.Interval(), travelTime)
-	case m.showsRing() && (s.Kind == view.KindTake || s.Kind == view.KindStage && !s.Stage.Sends()):
-		return m.play.Interval() / 2
+		return max(m.Player.Interval(), travelTime)
+	case showsRing(m) && (s.Kind == view.KindTake || s.Kind == view.KindStage && !s.Stage.Sends()):
+		return m.Player.Interval() / 2
 	}
-	return m.play.Interval()
+	return m.Player.Interval()
 }
 
 // travelTime is enough for a motion with all its pictures.
@@ -88,12 +82,12 @@ func (m *Model) motionTime() time.Duration {
 	if m.mode.PlaysStep(m) {
 		return m.mode.Stay(m)
 	}
-	return min(m.untilNextStep(), max(m.play.Interval(), labMode{}.Stay(m)))
+	return min(m.untilNextStep(), max(m.Player.Interval(), labMode{}.Stay(m)))
 }
 
 // step runs the next step, or shows the next recorded one. If steps come without a key press, it only pauses them.
 func step(m *Model) {
-	if m.playing() {
+	if m.Viewer.Playing() {
 		TogglePlay(m)
 		return
 	}
@@ -106,13 +100,13 @@ func step(m *Model) {
 // TogglePlay plays or pauses, and says so.
 func TogglePlay(m *Model) {
 	switch {
-	case m.play.On():
+	case m.Player.On():
 		m.Pause()
-		m.status = frame.Status{Line: m.status.Line, Note: m.T("paused")}
-		m.tell(m.at)
-	case m.clusterRuns() && !m.Past():
+		m.Status.Show(frame.Status{Line: m.Status.Current().Line, Note: m.T("paused")})
+		m.tell(m.Viewer.At())
+	case m.Viewer.ClusterRuns() && !m.Viewer.Past():
 		m.Run("pause")
-	case m.mode.Traits().realTime && !m.Past():
+	case m.mode.Traits().realTime && !m.Viewer.Past():
 		m.Run("resume")
 	default:
 		m.startPlaying()
@@ -123,7 +117,7 @@ func TogglePlay(m *Model) {
 // pausesPlayer lets a typed "pause" stop the player of a lab, and reports whether it has. "resume" does not start the player,
 // because a pasted script must make the steps that it makes in a file.
 func pausesPlayer(m *Model, line string) bool {
-	if !m.play.On() || m.mode.Traits().realTime || command.SpecOf(line) != command.Find("pause") {
+	if !m.Player.On() || m.mode.Traits().realTime || command.SpecOf(line) != command.Find("pause") {
 		return false
 	}
 	m.Perform(keyaction.Play)
@@ -131,13 +125,13 @@ func pausesPlayer(m *Model, line string) bool {
 }
 
 func (m *Model) startPlaying() {
-	m.play.Start(m.replays())
-	m.status = frame.Status{Line: m.nextStep(1), Note: m.F("playing; %s or %s pauses", m.KeyOf(keyaction.Play), m.KeyOf(keyaction.Step))}
+	m.Player.Start(m.replays())
+	m.Status.Show(frame.Status{Line: m.nextStep(1), Note: m.F("playing; %s or %s pauses", m.Keys.Of(keyaction.Play), m.Keys.Of(keyaction.Step))})
 }
 
 // pauseLab pauses the player if it works, and says so. A live cluster goes on.
 func (m *Model) pauseLab() {
-	if m.play.On() {
+	if m.Player.On() {
 		TogglePlay(m)
 	}
 }
@@ -146,32 +140,32 @@ func (m *Model) pauseLab() {
 func (m *Model) playSteps() {
 	switch {
 	case m.running != nil:
-	case m.showsFinding() && m.explored.ofProgram && m.at < m.explored.end:
-		m.playOn(m.explored.stride(m.at, m.play.Steps()))
+	case m.showsFinding() && m.explored.ofProgram && m.Viewer.At() < m.explored.end:
+		m.playOn(m.explored.stride(m.Viewer.At(), m.Player.Steps()))
 	default:
 		m.mode.PlayNext(m)
 	}
 	m.scheduleSteps()
 }
 
-func (labMode) PlayNext(m *Model) { m.playOn(m.play.Steps()) }
+func (labMode) PlayNext(m *Model) { m.playOn(m.Player.Steps()) }
 
 // playOn makes or shows some steps for the player.
 func (m *Model) playOn(steps int) {
-	before := m.at
+	before := m.Viewer.At()
 	m.Begin(m.nextStep(steps), func(out Outcome) {
 		switch {
 		case errors.Is(out.Err, cmdrunner.ErrStopped):
 			m.report(out, 0)
 		case out.Err != nil:
 			m.report(out, 0)
-			m.SelectActingNode() // its step has reached a breakpoint, or has violated a property
+			m.Viewer.SelectActingNode() // its step has reached a breakpoint, or has violated a property
 		case m.problemOf(out) != "" || m.readValue(out) != "":
 			m.report(out, 0)
 			m.holdResult()
-		case m.play.Replays() && !m.Past():
+		case m.Player.Replays() && !m.Viewer.Past():
 			m.Pause()
-			m.ShowNote(cmp.Or(m.Say(m.mode.Traits().Newest), m.F("this is the newest step; %s runs new steps", m.KeyOf(keyaction.Play))))
+			m.Status.ShowNote(cmp.Or(m.Say(m.mode.Traits().Newest), m.F("this is the newest step; %s runs new steps", m.Keys.Of(keyaction.Play))))
 			m.tell(before)
 		default:
 			m.tell(before)
@@ -183,11 +177,11 @@ func (m *Model) playOn(steps int) {
 // -1.
 func changeSpeed(by int) Action {
 	return func(m *Model) {
-		if !m.play.ChangeSpeed(by) {
-			m.ShowError(m.F("%v is the limit", m.play.Speed))
+		if !m.Player.ChangeSpeed(by) {
+			m.Status.ShowError(m.F("%v is the limit", m.Player.Speed))
 			return
 		}
-		m.ShowNote(m.F("speed %v: %s per second", m.play.Speed, m.steps(int(m.play.Speed))))
+		m.Status.ShowNote(m.F("speed %v: %s per second", m.Player.Speed, m.Status.Steps(int(m.Player.Speed))))
 		m.scheduleSteps()
 	}
 }

@@ -11,7 +11,7 @@ func TestTheFirstExampleHasALeaderWithinTenSeconds(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {160, 45}} {
 		p := openAtHome(t, size[0], size[1])
 		p.Press(":examples election", "enter")
-		for took := time.Duration(0); p.M.view().Leader() == 0; p.PlayNext() {
+		for took := time.Duration(0); p.M.Viewer.View().Leader() == 0; p.PlayNext() {
 			if took += p.M.untilNextStep(); took > 9*time.Second { // drawing needs some time too
 				t.Fatalf("at %v, nobody leads after %v", size, took)
 			}
@@ -22,11 +22,12 @@ func TestTheFirstExampleHasALeaderWithinTenSeconds(t *testing.T) {
 func TestEachMessageOfAPutMovesForHalfASecond(t *testing.T) {
 	for _, name := range []string{"cluster", "ring"} {
 		s := elected(t, 80, 24)
-		s.M.ShowNamed(name, false)
-		for s.Do("put x 1 nowait"); len(s.M.view().Requests) > 0 || s.M.view().Node(1).Applied < 5; s.Do("step") {
-			step := s.M.trace.step(s.M.at)
+		s.M.Viewer.SetView(name)
+		s.M.Viewer.ShowPage(s.M.Viewer.Page(), false)
+		for s.Do("put x 1 nowait"); len(s.M.Viewer.View().Requests) > 0 || s.M.Viewer.View().Node(1).Applied < 5; s.Do("step") {
+			step := s.M.Viewer.Step(s.M.Viewer.At())
 			if moves := step.Kind == view.KindDeliver || step.Stage == view.Send; moves && s.M.motionTime() < time.Second/2 {
-				t.Errorf("%s: step %d moves for %v", name, s.M.at, s.M.motionTime())
+				t.Errorf("%s: step %d moves for %v", name, s.M.Viewer.At(), s.M.motionTime())
 			}
 		}
 	}

@@ -28,7 +28,7 @@ func openToTick(t *testing.T, lines ...string) *screen {
 func (s *screen) tickUntil(goal string, holds func(v *view.View) bool) {
 	s.T.Helper()
 	for range 200 {
-		if s.Press("."); holds(s.M.view()) {
+		if s.Press("."); holds(s.M.Viewer.View()) {
 			return
 		}
 	}
@@ -37,7 +37,7 @@ func (s *screen) tickUntil(goal string, holds func(v *view.View) bool) {
 
 func (s *screen) isAtTick(tick, step int) {
 	s.T.Helper()
-	if v := s.M.view(); v.Tick != tick || v.Step != step {
+	if v := s.M.Viewer.View(); v.Tick != tick || v.Step != step {
 		s.T.Fatalf("the screen is at tick %d and step %d, want %d and %d:\n%s", v.Tick, v.Step, tick, step, s.M.View())
 	}
 }
@@ -61,12 +61,12 @@ func TestTheTickKeyAloneLeadsToEachGoal(t *testing.T) {
 			s.tickUntil("a leader", isLed)
 			s.Press("p", "enter", "enter")
 			s.tickUntil("a commit", allHavePut)
-			if len(s.M.view().Nodes) < view.MaxNodes {
+			if len(s.M.Viewer.View().Nodes) < view.MaxNodes {
 				s.Press("m", "a")
-				s.tickUntil("a new member with the put", func(v *view.View) bool { return allHavePut(v) && len(v.Nodes) > s.M.state.Settings.Nodes })
+				s.tickUntil("a new member with the put", func(v *view.View) bool { return allHavePut(v) && len(v.Nodes) > s.M.Viewer.State().Settings.Nodes })
 			}
-			if len(s.M.view().Nodes) >= 3 {
-				s.Enter(fmt.Sprintf("crash %d", s.M.view().Leader()))
+			if len(s.M.Viewer.View().Nodes) >= 3 {
+				s.Enter(fmt.Sprintf("crash %d", s.M.Viewer.View().Leader()))
 				s.tickUntil("the next leader", isLed)
 			}
 		})
@@ -75,8 +75,8 @@ func TestTheTickKeyAloneLeadsToEachGoal(t *testing.T) {
 
 func TestTheTickKeysMakeTheStepsOfRunSettledAndASessionReplaysThem(t *testing.T) {
 	steps := func(s *screen) (all []string) {
-		for i := range s.M.trace.len {
-			all = append(all, fmt.Sprint(s.M.Step(i).Tick, s.M.Step(i).Events))
+		for i := range s.M.Viewer.Len() {
+			all = append(all, fmt.Sprint(s.M.Viewer.Step(i).Tick, s.M.Viewer.Step(i).Events))
 		}
 		return all
 	}
@@ -84,8 +84,8 @@ func TestTheTickKeysMakeTheStepsOfRunSettledAndASessionReplaysThem(t *testing.T)
 	keys.Press(strings.Repeat(".", 19), ",,,", "...", " ", ".", "p", "enter", "enter", ")", "...")
 	keys.Enter("save " + file)
 	want := steps(open(t, 80, 24, "cluster delay=1", "run 20 settled", "put x 1", "run 3 settled"))
-	if !slices.Equal(steps(keys), want) || len(keys.M.state.Branches) != 1 {
-		t.Errorf("the keys have made other steps: %q", keys.M.state.Commands)
+	if !slices.Equal(steps(keys), want) || len(keys.M.Viewer.State().Branches) != 1 {
+		t.Errorf("the keys have made other steps: %q", keys.M.Viewer.State().Commands)
 	}
 	if !slices.Equal(steps(open(t, 80, 24, "load "+file)), want) {
 		t.Error("the saved session makes other steps")
@@ -112,16 +112,16 @@ func TestTheThreeSizesMix(t *testing.T) {
 func TestTheKeysGoThroughTheReadiesOfATickFromTheFirstOne(t *testing.T) {
 	for _, script := range []string{"run 14 settled", "run 20 settled"} { // an election, and only heartbeats
 		s := openToTick(t, script)
-		before := s.M.at
+		before := s.M.Viewer.At()
 		s.Press(".")
 		var takes []int
-		for at := before + 1; at <= s.M.at; at++ {
-			if s.M.Step(at).Kind == view.KindTake {
+		for at := before + 1; at <= s.M.Viewer.At(); at++ {
+			if s.M.Viewer.Step(at).Kind == view.KindTake {
 				takes = append(takes, at)
 			}
 		}
 		s.Shows("( for the first")
-		tick := s.M.view().Tick
+		tick := s.M.Viewer.View().Tick
 		for i, key := range []string{"(", ")", ")"} {
 			s.Press(key)
 			s.isAtTick(tick, takes[i])
@@ -137,8 +137,8 @@ func TestAClickOpensAReadyOfTheTick(t *testing.T) {
 	s.ClickAt(s.Find("n1 #2"))
 	s.Lacks("election timers")
 	s.Shows("n1", "Ready #2")
-	if step := s.M.Step(s.M.at); step.Kind != view.KindTake || step.Node != 1 {
-		t.Errorf("the screen is at step %d:\n%s", s.M.at, s.M.View())
+	if step := s.M.Viewer.Step(s.M.Viewer.At()); step.Kind != view.KindTake || step.Node != 1 {
+		t.Errorf("the screen is at step %d:\n%s", s.M.Viewer.At(), s.M.View())
 	}
 }
 
@@ -158,8 +158,8 @@ func TestABreakpointStopsInsideATick(t *testing.T) {
 func TestAViolationStopsInsideATick(t *testing.T) {
 	s := openToTick(t, "settle", "violate vote-twice", "timeout 1 10", "timeout 2 10", "cut 1->2", "cut 2->1")
 	s.tickUntil("a violation", func(v *view.View) bool { return len(v.Violations) > 0 })
-	if found := s.M.violation().Steps[1]; s.M.at != found || !s.M.status.Error {
-		t.Errorf("the screen is at step %d, and the violation at %d", s.M.at, found)
+	if found := violation(&s.M.Viewer).Steps[1]; s.M.Viewer.At() != found || !s.M.Status.Current().Error {
+		t.Errorf("the screen is at step %d, and the violation at %d", s.M.Viewer.At(), found)
 	}
 }
 
@@ -182,7 +182,7 @@ func TestTheBoxOfATickExplainsARowAndGoesToAColumn(t *testing.T) {
 	s := openToTick(t, "run 15 settled")
 	s.Press("enter")
 	s.Shows("electionElapsed 15 ≥ randomizedElectionTimeout 15", "electionElapsed   14 → 0")
-	s.M.charset.ASCII = true
+	s.M.Keys.charset.ASCII = true
 	s.Press("esc", "enter")
 	s.Shows("15 >= randomizedElectionTimeout 15")
 	s.Press("esc", "up", "enter")
@@ -204,8 +204,8 @@ func TestSingleTimersSayWhatWaits(t *testing.T) {
 		{"run 20; crash 3; timeout 1 12; tick all 12", "S", "Split vote"},
 	} {
 		s := openToTick(t, labtest.Lines(c.script)...)
-		if s.Press(c.keys); !strings.Contains(s.M.status.Note, c.want) {
-			t.Errorf("%s, %s: %q lacks %q", c.script, c.keys, s.M.status.Note, c.want)
+		if s.Press(c.keys); !strings.Contains(s.M.Status.Current().Note, c.want) {
+			t.Errorf("%s, %s: %q lacks %q", c.script, c.keys, s.M.Status.Current().Note, c.want)
 		}
 	}
 	s := openToTick(t, "tick all 2", "tick 1 25")
@@ -219,7 +219,7 @@ func TestTheExamplesAboutTicksWaitForTheKey(t *testing.T) {
 		p := openAtHome(t, 80, 24)
 		p.Enter("examples " + name)
 		p.Shows("▮▮", "election timers", "Press .")
-		p.tickUntil(want, func(*view.View) bool { return strings.Contains(p.M.status.Note, want) })
+		p.tickUntil(want, func(*view.View) bool { return strings.Contains(p.M.Status.Current().Note, want) })
 	}
 }
 
@@ -275,7 +275,7 @@ func TestSettledWorkIsNoNewsOfTheNextTick(t *testing.T) {
 	s := openToTick(t)
 	s.Resize(120, 35)
 	s.Press("U", "enter", "S", ".", "m", "r", "3", "S")
-	settled := s.M.at
+	settled := s.M.Viewer.At()
 	s.Press(".")
 	s.Shows("Tick 17 · election timers", "timer 0→1")
 	s.Shows("Ready #7 of n2, the last one")
@@ -315,12 +315,12 @@ func TestTheHelpRelatesTheTimersToTheFlagsOfEtcd(t *testing.T) {
 func TestTheBoxAfterAScriptOpensItsFirstReady(t *testing.T) {
 	s := openToTick(t, "run 20 settled")
 	s.Resize(120, 35)
-	before := s.M.at
+	before := s.M.Viewer.At()
 	s.Do("run 1 settled")
 	s.Shows("( for the first")
 	s.Press("(")
 	first := before + 1
-	for s.M.Step(first).Kind != view.KindTake {
+	for s.M.Viewer.Step(first).Kind != view.KindTake {
 		first++
 	}
 	s.isAtTick(21, first)

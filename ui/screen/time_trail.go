@@ -4,8 +4,9 @@ import (
 	"fmt"
 
 	"raftviz/cluster/command"
-	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/caption/subject"
+	"raftviz/ui/screen/status"
 )
 
 // This file lets ",", "(" and "←" return to the picture that ".", ")" and space have left. The steps alone do not say where
@@ -26,10 +27,10 @@ type departure struct {
 	// from is the step of the picture, and to the step at which the key has ended.
 	from, to int
 
-	selected, asked          view.NodeID
-	chosen, skimmed, byTicks bool
-	status                   frame.Status
-	told                     shownCaption
+	choice  subject.Choice
+	byTicks bool
+	status  frame.Status
+	caption status.Caption
 }
 
 // trail has the departures that have led to the shown step, oldest first.
@@ -47,8 +48,8 @@ const maxDepartures = 1000
 // noteDeparture keeps the picture. The caller then runs one command that goes forward.
 func (m *Model) noteDeparture(by stride) {
 	m.trail.pending = &departure{
-		stride: by, from: m.at,
-		selected: m.selected, asked: m.asked, chosen: m.chosen, skimmed: m.skimmed, byTicks: m.byTicks, status: m.status, told: m.told,
+		stride: by, from: m.Viewer.At(),
+		choice: m.Viewer.Choice(), byTicks: m.Viewer.ByTicks(), status: m.Status.Current(), caption: m.Status.Caption(),
 	}
 }
 
@@ -94,14 +95,14 @@ func (m *Model) retrace(by stride) bool {
 		return false
 	}
 	d := all[len(all)-1]
-	if d.stride != by || d.to != m.at || d.from < m.trace.oldest {
+	if d.stride != by || d.to != m.Viewer.At() || d.from < m.Viewer.Oldest() {
 		return false
 	}
 	m.Pause()
-	if hasChosenSince := m.chosen && (!d.chosen || m.selected != d.selected); hasChosenSince && by == byTick { // a tick ends no choice
-		d.selected, d.chosen, d.asked, d.status = m.selected, true, 0, frame.Status{}
+	if hasChosenSince := m.Viewer.Choice().Chosen && (!d.choice.Chosen || m.Viewer.Selected() != d.choice.Framed); hasChosenSince && by == byTick { // a tick ends no choice
+		d.choice.Framed, d.choice.Chosen, d.choice.Asked, d.status = m.Viewer.Selected(), true, 0, frame.Status{}
 	}
-	m.seenUpTo = max(m.seenUpTo, m.at)
+	m.Viewer.NoteSeen()
 	m.Begin(fmt.Sprintf("goto %d", d.from), func(out Outcome) {
 		if m.report(out, 0); out.Err == nil {
 			m.restorePicture(d)
@@ -112,13 +113,11 @@ func (m *Model) retrace(by stride) bool {
 
 // restorePicture shows the step of a departure as it was. A note or an error does not come back, but a caption does.
 func (m *Model) restorePicture(d departure) {
-	m.skimmed = d.skimmed
-	m.ShowTicks(d.byTicks)
-	if !m.pinned {
-		m.selected, m.chosen, m.asked = d.selected, d.chosen, d.asked
-	}
-	if d.status.Explains && d.selected == m.selected {
-		m.status, m.told = d.status, d.told
+	m.Viewer.ShowTicks(d.byTicks)
+	m.Viewer.RestoreChoice(d.choice)
+	if d.status.Explains && d.choice.Framed == m.Viewer.Selected() {
+		m.Status.Show(d.status)
+		m.Status.SetCaption(d.caption)
 	} else {
 		m.tell(d.to)
 	}

@@ -20,7 +20,7 @@ import (
 func afterElection(t *testing.T, w, h int) *screen {
 	s := openToTick(t, "cluster seed=1")
 	s.Resize(w, h)
-	s.M.ring = true
+	s.M.Viewer.SetRing(true)
 	s.Press(strings.Repeat(".", 15))
 	return s
 }
@@ -36,7 +36,7 @@ func TestSeededKeysObeyTheLawsOfStepping(t *testing.T) {
 	for seed := range labtest.Size(3, 18) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			u := keyUser{screen: openToTick(t, fmt.Sprintf(clusters[seed%len(clusters)], seed)), Rand: rand.New(rand.NewPCG(uint64(seed), 152))}
-			if u.M.ring = seed%4 < 2; seed%2 == 1 {
+			if u.M.Viewer.SetRing(seed%4 < 2); seed%2 == 1 {
 				u.Resize(120, 35)
 			}
 			laws := []func(){u.checkNextReady, u.checkWayBack, u.checkUndo, u.checkChosenNode}
@@ -51,23 +51,23 @@ func TestSeededKeysObeyTheLawsOfStepping(t *testing.T) {
 
 // checkNextReady presses ")". It must stop at a Ready that the box has announced, and must count what it passes.
 func (u *keyUser) checkNextReady() {
-	before, f := u.M.at, u.M.Frame()
+	before, f := u.M.Viewer.At(), u.M.Frame()
 	isAnnounced := ready.ShowsWaiting(f)
 	u.press(")")
 	passed := 0
-	for at := before + 1; at < u.M.at; at++ {
-		if step := u.M.Step(at); step.Kind == view.KindTake {
+	for at := before + 1; at < u.M.Viewer.At(); at++ {
+		if step := u.M.Viewer.Step(at); step.Kind == view.KindTake {
 			passed++
 			if isAnnounced && step.Node == f.ReadyNode() {
 				u.fail("the key has passed the Ready that waited on %v", step.Node)
 			}
 		}
 	}
-	stop := u.M.Step(u.M.at)
-	if isAnnounced && stop.Kind == view.KindTake && stop.Node != f.ReadyNode() && f.ReadyOwner().StalledTicks == 0 && !u.M.status.Error {
+	stop := u.M.Viewer.Step(u.M.Viewer.At())
+	if isAnnounced && stop.Kind == view.KindTake && stop.Node != f.ReadyNode() && f.ReadyOwner().StalledTicks == 0 && !u.M.Status.Current().Error {
 		u.fail("the key has stopped before the Ready that waited on %v", f.ReadyNode())
 	}
-	ticks, note := u.M.view().Tick-u.M.Step(before).Tick, u.M.status.Note
+	ticks, note := u.M.Viewer.View().Tick-u.M.Viewer.Step(before).Tick, u.M.Status.Current().Note
 	if ticks > 1 && !strings.Contains(note, fmt.Sprintf(" %d ticks", ticks)) {
 		u.fail("the key has passed %d ticks, but says %q", ticks, note)
 	}
@@ -88,19 +88,19 @@ func (u *keyUser) picture() string {
 			text += row + "\n"
 		}
 	}
-	return text + u.M.status.Note
+	return text + u.M.Status.Current().Note
 }
 
 func (u *keyUser) checkWayBack() {
 	keys := [][2]string{{".", ","}, {")", "("}}[u.IntN(2)]
-	if !u.M.status.Explains { // a note does not come back, and has its own height
-		u.M.tell(u.M.at)
+	if !u.M.Status.Current().Explains { // a note does not come back, and has its own height
+		u.M.tell(u.M.Viewer.At())
 	}
-	step, picture, caption := u.M.at, u.picture(), u.M.status
+	step, picture, caption := u.M.Viewer.At(), u.picture(), u.M.Status.Current()
 	presses := 0
 	for range 1 + u.IntN(3) {
-		before := u.M.at
-		if u.press(keys[0]); u.M.at > before {
+		before := u.M.Viewer.At()
+		if u.press(keys[0]); u.M.Viewer.At() > before {
 			presses++
 		}
 	}
@@ -108,7 +108,7 @@ func (u *keyUser) checkWayBack() {
 		u.press(keys[1])
 	}
 	switch {
-	case u.M.at != step:
+	case u.M.Viewer.At() != step:
 		u.fail("the keys began at step %d", step)
 	case presses == 0 || !caption.Explains:
 	case u.picture() != picture:
@@ -118,24 +118,24 @@ func (u *keyUser) checkWayBack() {
 
 func (u *keyUser) checkUndo() {
 	u.press("}")
-	before := u.M.at
-	if u.press(lawKeys[u.IntN(len(lawKeys))]); u.M.trace.newest() <= before {
+	before := u.M.Viewer.At()
+	if u.press(lawKeys[u.IntN(len(lawKeys))]); u.M.Viewer.Newest() <= before {
 		return
 	}
-	if u.press("u"); u.M.at != before || u.M.Past() {
+	if u.press("u"); u.M.Viewer.At() != before || u.M.Viewer.Past() {
 		u.fail("the key before u began at step %d", before)
 	}
 }
 
 func (u *keyUser) checkChosenNode() {
 	u.press("tab")
-	chosen := u.M.selected
+	chosen := u.M.Viewer.Selected()
 	for range 3 {
 		keys := []string{"p enter enter", "S", "T", ".", ",", "d", "f h", "m l", "u"}
-		if u.press(keys[u.IntN(len(keys))]); u.M.selected != chosen && u.M.view().Node(chosen) != nil {
+		if u.press(keys[u.IntN(len(keys))]); u.M.Viewer.Selected() != chosen && u.M.Viewer.View().Node(chosen) != nil {
 			u.fail("the frame has left %v", chosen)
 		}
-		if u.M.view().Node(chosen) == nil { // it joins later
+		if u.M.Viewer.View().Node(chosen) == nil { // it joins later
 			return
 		}
 	}
@@ -149,8 +149,8 @@ func (u *keyUser) checkTickOfReady() {
 	if match == nil {
 		return
 	}
-	got := strings.Replace(match[1], "this tick", fmt.Sprint("tick ", u.M.view().Tick), 1)
-	if want := fmt.Sprint("tick ", u.M.Step(readytable.Shown(u.M.Frame()).Step).Tick); got != want {
+	got := strings.Replace(match[1], "this tick", fmt.Sprint("tick ", u.M.Viewer.View().Tick), 1)
+	if want := fmt.Sprint("tick ", u.M.Viewer.Step(readytable.Shown(u.M.Frame()).Step).Tick); got != want {
 		u.fail("the title has %s, and the table %s", got, want)
 	}
 }
@@ -159,7 +159,7 @@ func TestTheKeyForTheNextReadyTakesTheOneThatWaits(t *testing.T) {
 	s := afterElection(t, 120, 35)
 	s.Press("T")
 	s.Shows("Ready of n3 · it waits")
-	waits := s.M.at
+	waits := s.M.Viewer.At()
 	s.Press(")")
 	s.Shows("Ready #6 of n3", "n3 has taken a Ready that has only heartbeats")
 	s.Press("..")
@@ -192,10 +192,10 @@ func TestAReadyOfThePendingWorkNamesItsTick(t *testing.T) {
 func TestOneUndoTakesBackAPutAndTheElectionForIt(t *testing.T) {
 	s := afterElection(t, 120, 35)
 	s.Press("c")
-	crashed := s.M.at
+	crashed := s.M.Viewer.At()
 	s.Press("p", "enter", "enter")
 	s.Shows("First, 12 ticks and ")
-	put := s.M.at
+	put := s.M.Viewer.At()
 	s.Press("u")
 	s.showsNewest(crashed)
 	s.Shows(`took back "put x 1" and what ran for it`)
@@ -218,7 +218,7 @@ func TestABreakpointInAReadyShowsThatReadyInPlaceOfTheTimers(t *testing.T) {
 func TestUpGoesToTheRowBeforeTheShownStep(t *testing.T) {
 	s := afterElection(t, 120, 35)
 	s.Press("......", ",", "up")
-	if step := s.M.Step(s.M.at); step.Tick != 20 || step.Kind != view.KindTake {
+	if step := s.M.Viewer.Step(s.M.Viewer.At()); step.Tick != 20 || step.Kind != view.KindTake {
 		t.Errorf("the key has gone to step %d in tick %d, want a Ready of tick 20", step.Step, step.Tick)
 	}
 }
@@ -256,7 +256,7 @@ func TestAPauseOfThePlayerKeepsTheLastReady(t *testing.T) {
 	s.Do("put x 1", "until len(messages) == 1 && messages[0].type == \"MsgAppResp\" && node(1).applied == 5 && node(2).applied == 5")
 	s.Press("P")
 	s.Send(s.M.Pause)
-	if step := s.M.Step(s.M.at); step.Kind != view.KindDeliver {
+	if step := s.M.Viewer.Step(s.M.Viewer.At()); step.Kind != view.KindDeliver {
 		t.Fatalf("the player has paused at %v", step.Kind)
 	}
 	s.Lacks("no Ready")

@@ -30,7 +30,7 @@ const (
 type taps [ofMessage + 1]int
 
 // rowsOf returns the actions of a menu in their order.
-func (km *keymap) rowsOf(menu tapMenu) (rows []*binding) {
+func (km *Keymap) rowsOf(menu tapMenu) (rows []*binding) {
 	for i := range km.keys {
 		if km.keys[i].taps[menu] > 0 {
 			rows = append(rows, &km.keys[i])
@@ -41,7 +41,7 @@ func (km *keymap) rowsOf(menu tapMenu) (rows []*binding) {
 }
 
 // tapLabel returns the words for the action of a key in these menus.
-func (km *keymap) tapLabel(id keyaction.ID) string {
+func (km *Keymap) tapLabel(id keyaction.ID) string {
 	return strings.TrimRight(km.keyText(km.row(id).does), " …")
 }
 
@@ -51,7 +51,7 @@ func offerActions(m *Model, s *frame.HitArea, x, y int) bool {
 	if s == nil {
 		s = &frame.HitArea{}
 	}
-	messages := m.view().Messages
+	messages := m.Viewer.View().Messages
 	i := slices.IndexFunc(messages, func(f view.InFlight) bool { return s.Item.Kind == frame.Message && uint64(f.ID) == s.Item.Number })
 	switch {
 	case whyNoChange(m) != "":
@@ -73,9 +73,9 @@ func offerActions(m *Model, s *frame.HitArea, x, y int) bool {
 func submenu(m *Model, title string, items ...Item) Item {
 	items = slices.DeleteFunc(items, func(it Item) bool { return it.disabled != "" || m.mode.WhyForbidden(m, it.Line) != "" })
 	return Item{Does: title + " …", disabled: Unless(len(items) > 0, m.T("nothing can be done here now")), Act: func(m *Model) {
-		target := m.selected // of the items
+		target := m.Viewer.Selected() // of the items
 		m.pauseLab()
-		m.selectNode(target)
+		m.Viewer.SelectNode(target)
 		m.OpenMenu(Menu{Title: title, Items: func(*Model) []Item { return items }})
 	}}
 }
@@ -86,7 +86,7 @@ func keyItems(m *Model, rows []*binding) (items []Item) {
 		if !b.actsOnMain() || !b.offered(m) {
 			continue
 		}
-		it := Item{Does: m.tapLabel(b.id), About: m.keyText(b.texts(m).more), Act: b.perform}
+		it := Item{Does: m.Keys.tapLabel(b.id), About: m.Keys.keyText(b.texts(m).more), Act: b.perform}
 		if b.do == nil {
 			it.Line = b.line
 		}
@@ -97,23 +97,23 @@ func keyItems(m *Model, rows []*binding) (items []Item) {
 
 func viewMenu(m *Model) Item {
 	var items []Item
-	for _, p := range frame.PagesOf(m.recorded()) {
-		about := strings.ReplaceAll(m.Say(p.About()), "%v", m.Node(m.selected))
+	for _, p := range frame.PagesOf(m.Viewer.Recorded()) {
+		about := strings.ReplaceAll(m.Say(p.About()), "%v", m.Node(m.Viewer.Selected()))
 		items = append(items, Item{Does: m.T(p.String()), About: about, Act: func(m *Model) { m.showNamedView(p.String()) }})
 		if p == frame.ClusterPage {
 			items = append(items, Item{Does: m.T("ring"), About: m.Say(aboutRing), Act: func(m *Model) { m.showNamedView(ringlayout.ViewName) }})
 		}
 	}
-	return submenu(m, m.Within("button", "view"), append(items, keyItems(m, m.rowsOf(ofView))...)...)
+	return submenu(m, m.Within("button", "view"), append(items, keyItems(m, m.Keys.rowsOf(ofView))...)...)
 }
 
 // actionsMenu has the actions of the whole cluster. It also leads to the nodes and the messages, which not every view has.
 func actionsMenu(m *Model) Item {
-	v, title, rows := m.view(), m.Within("button", "actions"), m.rowsOf(ofCluster)
+	v, title, rows := m.Viewer.View(), m.Within("button", "actions"), m.Keys.rowsOf(ofCluster)
 	if whyNoChange(m) != "" {
 		return submenu(m, title, keyItems(m, rows)...)
 	}
-	put := slices.Index(rows, m.row(keyaction.Put)) // all submenus stand at its position
+	put := slices.Index(rows, m.Keys.row(keyaction.Put)) // all submenus stand at its position
 	items := append(keyItems(m, rows[:put]),
 		withEndings(m, Item{Does: m.T("let time pass"), Line: "run ", endings: tickCounts}),
 		groupMenu(m, m.T("settle only some nodes"), settleLine, nil),
@@ -123,16 +123,16 @@ func actionsMenu(m *Model) Item {
 	}
 	isOnNode := func(it Item) bool { return it.onNode }
 	return submenu(m, title, slices.Concat(items, []Item{
-		submenu(m, m.tapLabel(keyaction.Faults), byTaps(m, slices.DeleteFunc(faultsOf(m, m.selected), isOnNode))...),
-		submenu(m, m.tapLabel(keyaction.Members), byTaps(m, slices.DeleteFunc(changesOf(m, m.selected), isOnNode))...),
+		submenu(m, m.Keys.tapLabel(keyaction.Faults), byTaps(m, slices.DeleteFunc(faultsOf(m, m.Viewer.Selected()), isOnNode))...),
+		submenu(m, m.Keys.tapLabel(keyaction.Members), byTaps(m, slices.DeleteFunc(changesOf(m, m.Viewer.Selected()), isOnNode))...),
 	}, keyItems(m, rows[put+1:]))...)
 }
 
 func nodeMenu(m *Model, id view.NodeID) Item {
-	it := submenu(m, m.Node(id), say.Each(m.rowsOf(ofNode), func(b *binding) Item { return nodeItem(m, b, id) })...)
+	it := submenu(m, m.Node(id), say.Each(m.Keys.rowsOf(ofNode), func(b *binding) Item { return nodeItem(m, b, id) })...)
 	open := it.Act
 	it.Act = func(m *Model) {
-		m.selectByHand(id)
+		m.Viewer.SelectByHand(id)
 		open(m)
 	}
 	return it
@@ -140,9 +140,9 @@ func nodeMenu(m *Model, id view.NodeID) Item {
 
 // nodeItem returns the item for an action in the menu of a node. Most actions need a node that is up.
 func nodeItem(m *Model, b *binding, id view.NodeID) Item {
-	v := m.view()
+	v := m.Viewer.View()
 	word, stopped := v.Word(id), whyStopped(m, id)
-	it := Item{Does: m.tapLabel(b.id), Line: strings.Replace(b.line, nodeTarget, " "+word, 1), Act: b.do}
+	it := Item{Does: m.Keys.tapLabel(b.id), Line: strings.Replace(b.line, nodeTarget, " "+word, 1), Act: b.do}
 	switch b.id {
 	case keyaction.Crash:
 		return it.disabledBy(stopped)
@@ -175,7 +175,7 @@ func nodeItem(m *Model, b *binding, id view.NodeID) Item {
 // messagesMenu lists the messages in flight. An arrow has only one row, which a finger can miss.
 func messagesMenu(m *Model) Item {
 	var items []Item
-	for _, f := range m.view().Messages {
+	for _, f := range m.Viewer.View().Messages {
 		items = append(items, messageMenu(m, f))
 	}
 	if len(items) > 1 {
@@ -187,17 +187,17 @@ func messagesMenu(m *Model) Item {
 func messageMenu(m *Model, f view.InFlight) Item {
 	id := fmt.Sprint("#", f.ID)
 	title := fmt.Sprintf("%s %s→%s %v", id, m.Node(f.From), m.Node(f.To), f.Type)
-	return submenu(m, title, append(messageItems(m, id), inspectItem(m, frame.Item{Kind: frame.Message, Number: uint64(f.ID), Step: m.at}))...)
+	return submenu(m, title, append(messageItems(m, id), inspectItem(m, frame.Item{Kind: frame.Message, Number: uint64(f.ID), Step: m.Viewer.At()}))...)
 }
 
 // messageItems returns the actions for the messages that a word of a command names.
 func messageItems(m *Model, which string) (items []Item) {
-	for _, b := range m.rowsOf(ofMessage) {
-		items = append(items, Item{Does: m.tapLabel(b.id), Line: strings.Replace(b.line, messageTarget, " "+which, 1)})
+	for _, b := range m.Keys.rowsOf(ofMessage) {
+		items = append(items, Item{Does: m.Keys.tapLabel(b.id), Line: strings.Replace(b.line, messageTarget, " "+which, 1)})
 	}
 	return append(items, withEndings(m, Item{Does: m.T("delay by some ticks"), Line: "delay " + which + " ", endings: tickCounts}))
 }
 
 func inspectItem(m *Model, what frame.Item) Item {
-	return Item{Does: m.tapLabel(keyaction.Inspect), Act: func(m *Model) { m.showDescription(inspect.Describe(m.drawn(), what)) }}
+	return Item{Does: m.Keys.tapLabel(keyaction.Inspect), Act: func(m *Model) { m.showDescription(inspect.Describe(m.drawn(), what)) }}
 }

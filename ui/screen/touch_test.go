@@ -74,8 +74,8 @@ func TestATapOnANodeOffersItsActions(t *testing.T) {
 func TestATapOnAMessageOffersItsActions(t *testing.T) {
 	s := openPhone(t)
 	s.Do("put x 1", "ready 1")
-	id := s.M.view().Messages[1].ID
-	x, y := s.FindItem(frame.Item{Kind: frame.Message, Number: uint64(id), Step: s.M.at})
+	id := s.M.Viewer.View().Messages[1].ID
+	x, y := s.FindItem(frame.Item{Kind: frame.Message, Number: uint64(id), Step: s.M.Viewer.At()})
 	s.ClickAt(x, y+1) // a finger has missed the arrow
 	s.tapItems(fmt.Sprintf("#%d n1→n3 MsgApp", id), "inspect")
 	s.tapButton("close")
@@ -87,8 +87,8 @@ func TestATapOnAMessageOffersItsActions(t *testing.T) {
 func TestEachViewLeadsToTheNodesByButtons(t *testing.T) {
 	s := openPhone(t)
 	for p := range frame.Pages {
-		if s.tapButton("view", p.String()); s.M.page != p {
-			t.Errorf("the view is %v, want %v", s.M.page, p)
+		if s.tapButton("view", p.String()); s.M.Viewer.Page() != p {
+			t.Errorf("the view is %v, want %v", s.M.Viewer.Page(), p)
 		}
 		s.tapButton("actions", "n3", "tick", "1")
 		s.Status("tick 3 1", "")
@@ -132,8 +132,8 @@ func TestTextsNameTheButtonsOfThePage(t *testing.T) {
 // buttonNames returns all names of buttons that a lesson can use.
 func buttonNames(m *Model) []string {
 	view := m.Within("button", "view")
-	names := []string{"[" + view + "]", "[" + m.Within("button", "actions") + "]", "[" + view + " › " + m.tapLabel(keyaction.Back) + "]"}
-	for _, name := range m.buttons {
+	names := []string{"[" + view + "]", "[" + m.Within("button", "actions") + "]", "[" + view + " › " + m.Keys.tapLabel(keyaction.Back) + "]"}
+	for _, name := range m.Keys.buttons {
 		names = append(names, name)
 	}
 	for _, name := range frame.ViewNames() {

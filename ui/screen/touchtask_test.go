@@ -48,7 +48,7 @@ func (s *screen) tapMove(line string) {
 		return
 	}
 	taps := tapsFor(s.M, actionsMenu(s.M), line)
-	for _, f := range s.M.view().Messages {
+	for _, f := range s.M.Viewer.View().Messages {
 		link := fmt.Sprintf("%d->%d", f.From, f.To)
 		if name, which, _ := strings.Cut(line, " "); taps == nil && (which == link || which == "all") {
 			taps = tapsFor(s.M, actionsMenu(s.M), fmt.Sprintf("%s #%d", name, f.ID))
@@ -65,12 +65,12 @@ func (s *screen) tapLoop(want view.Loop) {
 	s.T.Helper()
 	for place, stage := range want.Stages() {
 		for range view.Stages() {
-			loop, _ := s.M.givenLoop()
+			loop, _ := givenLoop(&s.M.Viewer)
 			if slices.Index(loop.Stages(), stage) == place || s.M.mode.Lesson().Attempt.Reached {
 				break
 			}
-			if callOf(s.M.cursors[frame.SourcePane]) != stage {
-				s.ClickAt(s.FindItem(frame.Item{Kind: frame.Code, Step: s.M.at, Name: nodecode.File, Number: uint64(nodecode.Find().Stages[stage])}))
+			if callOf(s.M.Viewer.Item(frame.SourcePane)) != stage {
+				s.ClickAt(s.FindItem(frame.Item{Kind: frame.Code, Step: s.M.Viewer.At(), Name: nodecode.File, Number: uint64(nodecode.Find().Stages[stage])}))
 			}
 			switch now := slices.Index(loop.Stages(), stage); {
 			case now < 0:

@@ -23,11 +23,11 @@ func TestAStepNeedsLittleMemory(t *testing.T) {
 	if grown := (heap() - before) / steps; grown > limitBytes {
 		t.Errorf("a step needs %d bytes, want at most %d", grown, limitBytes)
 	}
-	if s.M.trace.len < steps {
-		t.Fatalf("only %d steps were made", s.M.trace.len)
+	if s.M.Viewer.Len() < steps {
+		t.Fatalf("only %d steps were made", s.M.Viewer.Len())
 	}
-	if got := s.M.view().Step; got != s.M.trace.newest() {
-		t.Errorf("step %d is shown, the newest is %d", got, s.M.trace.newest())
+	if got := s.M.Viewer.View().Step; got != s.M.Viewer.Newest() {
+		t.Errorf("step %d is shown, the newest is %d", got, s.M.Viewer.Newest())
 	}
 }
 
@@ -56,7 +56,7 @@ func TestAViewReadsFewSteps(t *testing.T) {
 			if len(read) > limit {
 				t.Fatalf("the view %v reads more than %d steps", p, limit)
 			}
-			return s.M.trace.step(i)
+			return s.M.Viewer.Step(i)
 		}
 		scene.Draw(f, s.M.width, s.M.height)
 	}

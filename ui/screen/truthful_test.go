@@ -82,7 +82,7 @@ func TestNewClustersRunTheUsersVersion(t *testing.T) {
 			p := openAtHome(t, 120, 40)
 			p.M.raft = view.Versions{view.Raft37}
 			p.Press(":"+line, "enter")
-			if got, _ := p.M.view().RaftVersion(); got != version || p.M.status.Error {
+			if got, _ := p.M.Viewer.View().RaftVersion(); got != version || p.M.Status.Current().Error {
 				t.Errorf("the cluster runs %v, want %v:\n%s", got, version, p.M.View())
 			}
 			if p.M.mode.Lesson() != nil {

@@ -1,12 +1,13 @@
 package screen
 
 import (
+	"cmp"
 	"slices"
 
 	"raftviz/cluster/session"
 )
 
-// This file knows which branches have steps that are in no file.
+// This file knows which branches have steps that are in no file, and asks before the user loses them.
 
 // savedSteps has the newest step up to which a file has each branch, by the branch's name.
 type savedSteps map[string]int
@@ -26,7 +27,7 @@ func (m *Model) DiscardWork() { m.markAllSaved() }
 // hasWork reports whether the user has given commands outside a task, and no file has them.
 func (m *Model) hasWork() bool {
 	if m.hasLesson() {
-		return m.unsaved && slices.ContainsFunc(m.state.Branches, m.lacksOwn)
+		return m.unsaved && slices.ContainsFunc(m.Viewer.State().Branches, m.lacksOwn)
 	}
 	isTemporary := m.mode.Traits().saves || m.outsideDataDir()
 	return isTemporary && (m.unsaved || m.running != nil) // the running command makes steps
@@ -35,9 +36,9 @@ func (m *Model) hasWork() bool {
 // hasWorked reports whether a line that has just made steps is work. Watching a lesson's cluster is none.
 func (m *Model) hasWorked(line string) bool {
 	if m.hasLesson() {
-		return !m.state.Branch.ByLesson && !isOfPlayer(line)
+		return !m.Viewer.State().Branch.ByLesson && !isOfPlayer(line)
 	}
-	return m.mode.isWork(m.state.Commands)
+	return m.mode.isWork(m.Viewer.State().Commands)
 }
 
 // lacksOwn reports whether a branch is the user's own, and has steps that no file has.
@@ -49,7 +50,7 @@ func (m *Model) isLost(b session.Branch) bool { return m.hasWork() && m.lacksOwn
 // markAllSaved notes that the user needs no file for the steps so far, because a script has made them.
 func (m *Model) markAllSaved() {
 	m.unsaved, m.inFiles = false, savedSteps{}
-	for _, b := range m.state.Branches {
+	for _, b := range m.Viewer.State().Branches {
 		m.inFiles[b.Name] = b.Newest
 	}
 }
@@ -59,18 +60,20 @@ func (m *Model) MarkSaved() {
 	if m.inFiles == nil {
 		m.inFiles = savedSteps{}
 	}
-	name, upTo := m.state.Branch.Name, m.state.Branch.Newest
-	for _, b := range slices.Backward(m.state.Branches) { // a parent is older than its child
+	name, upTo := m.Viewer.State().Branch.Name, m.Viewer.State().Branch.Newest
+	for _, b := range slices.Backward(m.Viewer.State().Branches) { // a parent is older than its child
 		if b.Name == name {
 			m.inFiles[name] = max(m.inFiles[name], upTo)
 			name, upTo = b.Parent, min(upTo, b.Fork)
 		}
 	}
-	m.unsaved = slices.ContainsFunc(m.state.Branches, m.lacksOwn)
+	m.unsaved = slices.ContainsFunc(m.Viewer.State().Branches, m.lacksOwn)
 }
 
 // HasUnsavedMoves reports whether the last task has moves that the user still needs, and has neither saved nor handed in.
-func (m *Model) HasUnsavedMoves() bool { return slices.ContainsFunc(m.state.Branches, m.lacksMoves) }
+func (m *Model) HasUnsavedMoves() bool {
+	return slices.ContainsFunc(m.Viewer.State().Branches, m.lacksMoves)
+}
 
 // lacksMoves is HasUnsavedMoves for one branch.
 func (m *Model) lacksMoves(b session.Branch) bool {
@@ -80,7 +83,7 @@ func (m *Model) lacksMoves(b session.Branch) bool {
 	}
 	standing := w.Attempt.Standing
 	if b.Current { // the lesson learns of a move only at the end of the update
-		standing = m.state.Task
+		standing = m.Viewer.State().Task
 	}
 	isNeeded := !standing.Reached || m.hasMovedAfterGoal || m.MayBeHomework()
 	return standing.Moves > 0 && m.inFiles.lacks(b) && isNeeded
@@ -88,7 +91,7 @@ func (m *Model) lacksMoves(b session.Branch) bool {
 
 // noteMoveAfterGoal notes whether a line that has just made steps goes on from a solved task. The progress keeps only that it is solved.
 func (m *Model) noteMoveAfterGoal(line string) {
-	if w := m.mode.Lesson(); w != nil && w.IsAttempt(m.state.Branch) {
+	if w := m.mode.Lesson(); w != nil && w.IsAttempt(m.Viewer.State().Branch) {
 		m.hasMovedAfterGoal = w.Attempt.Reached && (m.hasMovedAfterGoal || !isOfPlayer(line))
 	}
 }
@@ -101,9 +104,9 @@ func (m *Model) MayBeHomework() bool {
 
 // otherUnsavedBranches names the branches with unsaved steps if the current one has none. Otherwise it returns nil.
 func (m *Model) otherUnsavedBranches() (names []string) {
-	current := m.state.Branch
+	current := m.Viewer.State().Branch
 	isCurrentSaved := m.inFiles[current.Name] >= current.Newest || m.hasLesson() && !m.isLost(current)
-	for _, b := range m.state.Branches {
+	for _, b := range m.Viewer.State().Branches {
 		if isCurrentSaved && m.isLost(b) {
 			names = append(names, b.Name)
 		}
@@ -114,20 +117,80 @@ func (m *Model) otherUnsavedBranches() (names []string) {
 // beforeSave gives the engine the header of the file. It returns then, with a warning if a student could take the file
 // for their solution.
 func (m *Model) beforeSave(then func(Outcome)) func(Outcome) {
-	header := m.mode.Header(m, m.state.Branch)
+	header := m.mode.Header(m, m.Viewer.State().Branch)
 	m.engine.SetHeader(header)
 	var warning string
 	switch {
 	case header == nil:
 	case header.Task.Number == 0 && header.SawSolution:
 		warning = m.T("saved, but with the lesson's solution; to keep your own, save in the task as soon as you have solved it")
-	case header.Task.Number > 0 && m.mode.Lesson().IsAttempt(m.state.Branch) && !m.state.Task.Reached:
+	case header.Task.Number > 0 && m.mode.Lesson().IsAttempt(m.Viewer.State().Branch) && !m.Viewer.State().Task.Reached:
 		warning = m.F("saved, but these moves do not solve task %d", header.Task.Number)
 	}
 	return func(out Outcome) {
 		then(out)
 		if warning != "" && out.Err == nil {
-			m.ShowError(warning)
+			m.Status.ShowError(warning)
 		}
 	}
+}
+
+// quit leaves the screen, or ends the program: see quits.
+func quit(m *Model) {
+	if m.quits() {
+		m.role.Quit(m)
+	} else {
+		leaveOrAsk(m)
+	}
+}
+
+// leaveOrAsk leaves the screen or ends the program. If the user would lose their work, it asks first.
+func leaveOrAsk(m *Model) {
+	switch {
+	case m.quits() && m.anyWork():
+		askToQuit(m)
+	case m.quits():
+		m.End()
+	case m.LosesWork():
+		m.AskToLeave(m.T("leave without saving?"), m.T("leave: the session is lost"), (*Model).leave)
+	default:
+		m.leave()
+	}
+}
+
+func askToQuit(m *Model) {
+	m.AskToLeave(m.T("quit without saving?"), m.T("quit: the session is lost"), (*Model).End)
+}
+
+// AskToLeave asks before an action that loses work, and offers to save that first. does describes the action.
+func (m *Model) AskToLeave(title, does string, leave Action) {
+	m.pauseLab()
+	m.AskBeforeLoss(title, func(m *Model) []Item {
+		if names := m.otherUnsavedBranches(); names != nil {
+			loss := m.F("leave: the branch %s is lost", names[0])
+			if len(names) > 1 {
+				loss = m.F("leave: the branch %s and %d more are lost", names[0], len(names)-1)
+			}
+			return []Item{
+				{Key: "y", Does: loss, Act: leave},
+				{Key: "b", Does: m.T("go to that branch, to save it too"), Line: "branch " + names[0], disabled: WhyBusy(m)},
+			}
+		}
+		if user := m.role.Rights(); user.InClass && !user.Files {
+			return []Item{{Key: "y", Does: does, Act: leave}}
+		}
+		showsWork := m.hasWork() || m.HasUnsavedMoves() && m.home == nil
+		return []Item{
+			{Key: "y", Does: does, Act: leave},
+			{Key: "s", Does: m.T("save it as a script first"), Line: "save ", Complete: true, disabled: cmp.Or(WhyBusy(m), whyNoFiles(m), Unless(showsWork, m.T("first go back to your cluster")))},
+		}
+	})
+}
+
+// quitHint returns what quit does, for the bottom line.
+func (m *Model) quitHint() string {
+	if m.quits() {
+		return m.Within("key", "quit")
+	}
+	return m.Within("key", "leave")
 }

@@ -9,6 +9,7 @@ import (
 
 	"raftviz/cluster/view"
 	"raftviz/ui/config"
+	"raftviz/ui/frame"
 	"raftviz/ui/screen/screentest"
 )
 
@@ -20,7 +21,7 @@ func loseTerminal(t *testing.T) (path string, step int) {
 	s.Do("run 20", "put x 1", "breakpoint MsgSnap", "watch leader")
 	NewScreens(s.M).rescue(io.Discard)
 	files, _ := filepath.Glob(config.StateFile("unsaved") + "/*")
-	return files[0], s.M.at
+	return files[0], s.M.Viewer.At()
 }
 
 // startAgain begins as Run does.
@@ -48,10 +49,10 @@ func TestTheHomeScreenOffersARescuedSession(t *testing.T) {
 	p.Press("u")
 	p.Shows("put x 1")
 	p.Press("enter")
-	if _, err := os.Stat(path); p.M.at != step || err != nil {
-		t.Errorf("the screen is at step %d of %d, and the file has the error %v", p.M.at, step, err)
+	if _, err := os.Stat(path); p.M.Viewer.At() != step || err != nil {
+		t.Errorf("the screen is at step %d of %d, and the file has the error %v", p.M.Viewer.At(), step, err)
 	}
-	if set := p.M.state.Breakpoints; len(set) != 2 || set[0].IsWatch() || !set[1].IsWatch() {
+	if set := p.M.Viewer.State().Breakpoints; len(set) != 2 || set[0].IsWatch() || !set[1].IsWatch() {
 		t.Errorf("the breakpoints are %+v", set)
 	}
 	startAgain(t, Options{Home: true}).Lacks("not saved.")
@@ -103,8 +104,8 @@ func TestALessonOffersNoRescuedSession(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	p.Do("walk election")
 	loseTerminal(t)
-	if offerRescued(p.M, ""); p.M.offer != "" {
-		t.Errorf("the lesson says %q", p.M.offer)
+	if offerRescued(p.M, ""); p.M.Status.WithOffer(frame.Status{}).Note != "" {
+		t.Errorf("the lesson says %q", p.M.Status.WithOffer(frame.Status{}).Note)
 	}
 }
 

@@ -3,14 +3,22 @@ package screen
 import (
 	"fmt"
 	"io"
+	"path/filepath"
 	"slices"
+	"strings"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/grade"
+	"raftviz/cluster/say"
+	"raftviz/cluster/script"
 	"raftviz/cluster/session"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/caption/subject"
 	"raftviz/ui/screen/rescued"
 )
 
-// This file saves the user's work if the program ends without asking them: after ctrl-c, a signal or a panic.
+// This file saves the user's work if the program ends without asking them: after ctrl-c, a signal or a panic. Later runs
+// offer these sessions.
 
 // hasPanicked reports whether a bug has ended the program.
 func (s *Screens) hasPanicked() bool {
@@ -31,10 +39,10 @@ func (s *Screens) rescue(out io.Writer) {
 
 // rescueBranches saves the shown branch, unless it is only that of a lesson. Then it saves each other one that would be lost.
 func (m *Model) rescueBranches(out io.Writer) {
-	if shown := m.state.Branch; !shown.ByLesson || m.isLost(shown) {
+	if shown := m.Viewer.State().Branch; !shown.ByLesson || m.isLost(shown) {
 		fmt.Fprintln(out, m.rescue("", shown))
 	}
-	for _, b := range m.state.Branches {
+	for _, b := range m.Viewer.State().Branches {
 		if !b.Current && m.isLost(b) {
 			fmt.Fprintf(out, "%s: %s\n", b.Name, m.rescue(b.Name, b))
 		}
@@ -51,13 +59,94 @@ func (m *Model) rescue(name string, b session.Branch) string {
 	if header := m.mode.Header(m, b); header != nil {
 		text = session.WithHeader(text, header.String())
 	}
-	text = session.WithBreakpoints(text, m.state.Breakpoints)
-	switch file, err := rescued.Write(text, m.runsProgram()); {
+	text = session.WithBreakpoints(text, m.Viewer.State().Breakpoints)
+	switch file, err := rescued.Write(text, m.Viewer.RunsProgram()); {
 	case err != nil:
 		return m.F("this cannot be saved: %v; copy these lines into a file:", err) + "\n" + text
-	case m.runsProgram():
+	case m.Viewer.RunsProgram():
 		return m.F("to get your unsaved session back, add --script %s to raftviz debug", command.Quote(file))
 	default:
 		return m.F("to get your unsaved session back, run raftviz --script %s", command.Quote(file))
 	}
+}
+
+const (
+	// rescuedWord opens their list, and so does rescuedKey on a home screen that offers them.
+	rescuedWord = "unsaved"
+	rescuedKey  = "u"
+	// listedRescues limits the files that the list reads.
+	listedRescues = 30
+)
+
+// seesRescued reports whether the rescued sessions of this machine are the user's own, and no class can see the screen.
+func seesRescued(m *Model) bool {
+	user := m.role.Rights()
+	return !inPage && user.Files && !user.InClass
+}
+
+// offerRescued lets the first screen mention the sessions that the user may not know of. scriptPath is Options.Script.
+func offerRescued(m *Model, scriptPath string) {
+	if !seesRescued(m) || m.mode.Lesson() != nil { // the offer would distract from a lesson
+		return
+	}
+	if opened := rescued.File(filepath.Base(scriptPath)); slices.Contains(rescued.List(), opened) {
+		rescued.EndOffers(opened)
+	}
+	switch count := rescued.Offer(); {
+	case count == 0:
+	case m.home != nil:
+		m.home.rescued = count
+	default:
+		m.Status.Offer(subject.Sentences(sayRescued(m, count), m.F("Type :%s for the list.", rescuedWord)))
+	}
+}
+
+func sayRescued(m *Model, count int) string {
+	return m.Plural(count, "An earlier session was not saved.", "%d earlier sessions were not saved.")
+}
+
+func rescuedWords(m *Model) []PromptWord {
+	if !seesRescued(m) {
+		return nil
+	}
+	return []PromptWord{{Name: rescuedWord, guessed: "rescue rescued autosave", About: "continue a session that ended without saving", Run: withoutArguments(openRescued)}}
+}
+
+// openRescued opens the list of the rescued sessions. Later starts no longer mention them.
+func openRescued(m *Model) {
+	files := rescued.List()
+	if len(files) == 0 {
+		m.ShowAnswer(m.T("no earlier session is unsaved"))
+		return
+	}
+	rescued.EndOffers(files...)
+	items := say.Each(files[:min(len(files), listedRescues)], func(f rescued.File) Item { return rescuedItem(m, f) })
+	if older := len(files) - len(items); older > 0 {
+		items = append(items, Item{Does: m.F("older sessions: %d", older), disabled: m.T("raftviz info names their folder")})
+	}
+	m.OpenMenu(Menu{Title: m.T("unsaved sessions"), Items: func(*Model) []Item { return items }})
+}
+
+// rescuedItem describes a session by its task, or else by its last command. Parsing it could take too long.
+func rescuedItem(m *Model, f rescued.File) Item {
+	const maxColumns = 50
+	it := Item{Does: f.Label(), About: f.Path(), Act: func(m *Model) { m.Open(Options{Script: f.Path(), keepsRaft: true}) }}
+	_, text, err := script.ReadFile(f.Path(), nil)
+	commands := slices.DeleteFunc(strings.Split(text, "\n"), func(line string) bool { return line == "" || line[0] == '#' })
+	switch task := grade.ParseHeader(text).Task; {
+	case err != nil:
+		it.disabled = m.T("it cannot be read")
+	case len(commands) == 0:
+		it.disabled = m.T("it has no commands")
+	case f.NeedsProgram():
+		it.disabled = m.T("open it with raftviz debug --script")
+	case !strings.Contains(text, "\n# end: "):
+		it.Line = m.T("the file is incomplete")
+	case task.Number > 0:
+		it.Line = m.F("lesson %s, task %d", task.Lesson, task.Number)
+	default:
+		it.Line = m.F("%d commands, up to %s", len(commands), commands[len(commands)-1])
+	}
+	it.Line = grid.Clip(it.Line, maxColumns)
+	return it
 }

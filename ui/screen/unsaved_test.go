@@ -53,8 +53,8 @@ func TestASavedFileOpensWhateverItsNameIs(t *testing.T) {
 	saver := p.M
 	for _, name := range []string{"mylab", "etcd.log", "notes.md", "a.zip"} {
 		p.Do("save " + name)
-		if p.Enter("open " + name); p.M == saver || p.M.at != 7 {
-			t.Fatalf("%s: at step %d: %s", name, p.M.at, p.M.status.Note)
+		if p.Enter("open " + name); p.M == saver || p.M.Viewer.At() != 7 {
+			t.Fatalf("%s: at step %d: %s", name, p.M.Viewer.At(), p.M.Status.Current().Note)
 		}
 		p.Press("q")
 	}

@@ -17,7 +17,7 @@ const ledByOne = "cluster nodes=3 seed=1; settle; campaign 1; settle; "
 // withExact returns a screen with the ring, and with the exact Ready open after a script.
 func withExact(t *testing.T, w, h int, script string) *screen {
 	s := open(t, w, h, labtest.Lines(script)...)
-	s.M.ring = true
+	s.M.Viewer.SetRing(true)
 	s.Press("i")
 	return s
 }
@@ -70,7 +70,7 @@ func TestAfterATickTheExactReadyIsOfThatTickBesideTheTimers(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {120, 35}, {200, 55}, {46, 40}} {
 		for _, view := range []string{"1", "2"} {
 			s := open(t, size[0], size[1], labtest.Lines(ledByOne+"put x 1; settle; run 1 settled")...)
-			if s.M.ring = true; view == "2" {
+			if s.M.Viewer.SetRing(true); view == "2" {
 				s.Press(view)
 			}
 			s.Press("i", ".", "alt+1")
@@ -101,9 +101,9 @@ func TestTheExactReadyOpensByItselfOnlyWhereItDisplacesNothing(t *testing.T) {
 	t.Parallel()
 	for size, want := range map[[2]int]bool{{80, 24}: false, {120, 35}: false, {200, 55}: true} {
 		s := open(t, size[0], size[1], "cluster seed=1")
-		s.M.ring = true
-		if s.M.openExactIfFree(); s.M.exact.isOpen != want || s.M.isInExact() {
-			t.Errorf("%v: the pane is %+v, with the focus on %v", size, s.M.exact, s.M.pane())
+		s.M.Viewer.SetRing(true)
+		if s.M.openExactIfFree(); s.M.Viewer.HasExact() != want || s.M.Viewer.IsInExact() {
+			t.Errorf("%v: the pane is %+v, with the focus on %v", size, s.M.Frame().Exact, s.M.Viewer.Pane())
 		}
 	}
 }
@@ -139,8 +139,8 @@ func TestEnterOpensTheExactReadyWhereItOpenedTheDialog(t *testing.T) {
 	s.Click("took Ready #6")
 	s.Press("enter")
 	s.Shows("Ready #6 of n1", "LogTerm:2 Index:4")
-	if s.Press("esc"); s.M.exact.isOpen || s.M.pane() != frame.EventsPane {
-		t.Errorf("esc has led to the pane %v", s.M.pane())
+	if s.Press("esc"); s.M.Viewer.HasExact() || s.M.Viewer.Pane() != frame.EventsPane {
+		t.Errorf("esc has led to the pane %v", s.M.Viewer.Pane())
 	}
 }
 
@@ -230,7 +230,7 @@ func TestRandomKeysNeverTrapTheUserInTheExactReady(t *testing.T) {
 			if s.M.overlay != nil {
 				s.Press("esc")
 			}
-			if s.M.isInExact() && s.M.Layout().Panes[frame.FieldsPane].Empty() {
+			if s.M.Viewer.IsInExact() && s.M.Layout().Panes[frame.FieldsPane].Empty() {
 				t.Fatalf("%v%s: after %v, the arrows move in a pane that is not there:\n%s", size, settings, pressed, s.M.View())
 			}
 		}
@@ -261,12 +261,12 @@ func TestALessonHasTheSameKeyForTheExactReady(t *testing.T) {
 func TestEndGoesToTheNewestStepUnlessAFieldIsSelected(t *testing.T) {
 	t.Parallel()
 	s := withExact(t, 80, 24, ledByOne+"put x 1; settle")
-	if s.Press("(", "(", "end"); s.M.Past() {
+	if s.Press("(", "(", "end"); s.M.Viewer.Past() {
 		t.Error("the screen stays in the past")
 	}
 	s.Press("(", "down", "end")
 	s.Shows("▸", "enter explain")
-	if !s.M.Past() {
+	if !s.M.Viewer.Past() {
 		t.Error("the key has left the step")
 	}
 }

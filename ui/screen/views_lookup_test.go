@@ -25,16 +25,16 @@ func openWithLeader1(t *testing.T) *screen {
 // checkFiles fails unless the screen knows the files of this node at the shown step.
 func (s *screen) checkFiles(node int) {
 	s.T.Helper()
-	d := s.M.shownDisk()
-	if d == nil || d.Err != nil || int(d.Node) != node || d.Step != s.M.at || len(d.Listing.Records) == 0 {
-		s.T.Fatalf("the known files are %+v, want those of n%d at step %d", d, node, s.M.at)
+	d := s.M.lookups.shownDisk(&s.M.Viewer)
+	if d == nil || d.Err != nil || int(d.Node) != node || d.Step != s.M.Viewer.At() || len(d.Listing.Records) == 0 {
+		s.T.Fatalf("the known files are %+v, want those of n%d at step %d", d, node, s.M.Viewer.At())
 	}
 }
 
 func TestFilesAreReadWhenTheyAreShown(t *testing.T) {
 	labtest.RealFiles(t)
 	s := openWithLeader1(t)
-	if s.M.known.disk != nil {
+	if s.M.lookups.disk != nil {
 		t.Error("files were read although the view does not show them")
 	}
 	s.Press("alt+1", "7")
@@ -55,11 +55,11 @@ func TestOlderStepsShowTheFilesAsTheyWere(t *testing.T) {
 	labtest.RealFiles(t)
 	s := openWithLeader1(t)
 	s.Press("alt+1", "7")
-	before := s.M.at
-	then := s.M.shownDisk().Listing
+	before := s.M.Viewer.At()
+	then := s.M.lookups.shownDisk(&s.M.Viewer).Listing
 	s.Do("put x 1", "settle", "snapshot 1", fmt.Sprint("goto ", before))
 	s.checkFiles(1)
-	if got := s.M.shownDisk().Listing; !reflect.DeepEqual(got, then) {
+	if got := s.M.lookups.shownDisk(&s.M.Viewer).Listing; !reflect.DeepEqual(got, then) {
 		t.Errorf("the files are %+v, want %+v", got, then)
 	}
 	s.Shows(fmt.Sprint("as of step ", before), "if the process crashes now")
@@ -73,11 +73,11 @@ func TestFilesOfALaterStepAreNotShown(t *testing.T) {
 	s := openWithLeader1(t)
 	s.Press("alt+1", "7")
 	s.Do("put x 1", "stage 1 2")
-	s.M.at-- // append-storage has not changed the files
+	s.M.Viewer.GoTo(s.M.Viewer.At() - 1) // append-storage has not changed the files
 	s.checkFiles(1)
-	s.M.at-- // save-wal has
-	if d := s.M.shownDisk(); d != nil {
-		t.Errorf("step %d shows the files of step %d", s.M.at, d.Step)
+	s.M.Viewer.GoTo(s.M.Viewer.At() - 1) // save-wal has
+	if d := s.M.lookups.shownDisk(&s.M.Viewer); d != nil {
+		t.Errorf("step %d shows the files of step %d", s.M.Viewer.At(), d.Step)
 	}
 }
 
@@ -86,15 +86,15 @@ func TestFilesOfALaterStepAreNotShown(t *testing.T) {
 func TestPlayingDoesNotReadFilesInEachFrame(t *testing.T) {
 	s := openWithLeader1(t)
 	s.Press("alt+1", "7", "P")
-	s.M.known.looked = time.Now().Add(time.Hour)
-	before := s.M.known.disk.Step
+	s.M.lookups.looked = time.Now().Add(time.Hour)
+	before := s.M.lookups.disk.Step
 	for range 3 {
 		s.PlayNext()
 	}
-	if got := s.M.known.disk.Step; got != before {
+	if got := s.M.lookups.disk.Step; got != before {
 		t.Errorf("the files were read again too early, at step %d", got)
 	}
-	s.M.known.looked = time.Now().Add(-time.Hour)
+	s.M.lookups.looked = time.Now().Add(-time.Hour)
 	s.PlayNext()
 	s.checkFiles(1)
 	s.PlayNext()
@@ -108,18 +108,18 @@ func TestKeysWorkDuringALongCommand(t *testing.T) {
 	s, msgs := waiting(t)
 	for _, k := range "76" {
 		s.M.Update(screentest.Runes(string(k)))
-		if s.M.known.looking {
-			t.Fatalf("the view %v starts a lookup while a command runs", s.M.page)
+		if s.M.lookups.looking {
+			t.Fatalf("the view %v starts a lookup while a command runs", s.M.Viewer.Page())
 		}
 	}
-	if s.M.page != frame.KeyValuePage {
-		t.Errorf("the view %v is shown, want %v", s.M.page, frame.KeyValuePage)
+	if s.M.Viewer.Page() != frame.KeyValuePage {
+		t.Errorf("the view %v is shown, want %v", s.M.Viewer.Page(), frame.KeyValuePage)
 	}
 	s.M.Update(screentest.Runes("7"))
 	s.Shows("the files are being read")
 	s.M.Update(tea.KeyMsg{Type: tea.KeyEsc})
 	s.WaitUntilIdle(msgs)
-	s.checkFiles(int(s.M.selected))
+	s.checkFiles(int(s.M.Viewer.Selected()))
 }
 
 // TestALookupDoesNotWaitForACommand locks the engine as a command does. The lookup must return an
@@ -127,7 +127,7 @@ func TestKeysWorkDuringALongCommand(t *testing.T) {
 func TestALookupDoesNotWaitForACommand(t *testing.T) {
 	s := openWithLeader1(t)
 	var f finding
-	s.M.engine.WithLab(s.M.trace.lab, func() { f = findFiles(s.M.engine, s.M.trace.lab, 1, 0) })
+	s.M.engine.WithLab(s.M.Viewer.Lab(), func() { f = findFiles(s.M.engine, s.M.Viewer.Lab(), 1, 0) })
 	if f.disk != nil || f.verdict != nil {
 		t.Errorf("the lookup has found %+v, want nothing", f)
 	}
@@ -139,22 +139,22 @@ func TestALookupDoesNotWaitForACommand(t *testing.T) {
 func TestOperationsAreCheckedWhenTheVerdictIsShown(t *testing.T) {
 	s := openWithLeader1(t)
 	s.Do("put x 1", "settle")
-	if s.M.known.verdict != nil {
+	if s.M.lookups.verdict != nil {
 		t.Error("the operations were checked although the view does not show the verdict")
 	}
 	s.Press("6")
 	s.Shows("✓ linearizable up to step", "(1 operation)")
-	first := s.M.known.verdict
+	first := s.M.lookups.verdict
 	s.Press("t")
-	if s.M.known.verdict != first {
+	if s.M.lookups.verdict != first {
 		t.Error("the operations were checked again after a tick, which does not change them")
 	}
 	s.Do("read x", "settle")
 	s.Shows("(2 operations)")
 	s.Do(fmt.Sprint("goto ", first.Step))
 	s.Shows("(1 operation)")
-	if v := s.M.known.verdict; v.Step != s.M.at {
-		t.Errorf("the verdict is for step %d, but the screen shows step %d", v.Step, s.M.at)
+	if v := s.M.lookups.verdict; v.Step != s.M.Viewer.At() {
+		t.Errorf("the verdict is for step %d, but the screen shows step %d", v.Step, s.M.Viewer.At())
 	}
 }
 
@@ -175,13 +175,13 @@ func TestTheVerdictIsRenewedWhileTheClusterPlays(t *testing.T) {
 	s := openWithLeader1(t)
 	s.Press("6", "P")
 	s.Do("put x 1")
-	s.M.known.looked = time.Now().Add(time.Hour)
-	before := s.M.known.verdict
+	s.M.lookups.looked = time.Now().Add(time.Hour)
+	before := s.M.lookups.verdict
 	s.PlayNext()
-	if s.M.known.verdict != before {
-		t.Errorf("the operations were checked again too early, at step %d", s.M.known.verdict.Step)
+	if s.M.lookups.verdict != before {
+		t.Errorf("the operations were checked again too early, at step %d", s.M.lookups.verdict.Step)
 	}
-	s.M.known.looked = time.Now().Add(-time.Hour)
+	s.M.lookups.looked = time.Now().Add(-time.Hour)
 	s.PlayNext()
 	s.Shows("(1 operation)")
 }
@@ -190,7 +190,7 @@ func TestManyOperationsAreCheckedOnlyByTheCommandCheck(t *testing.T) {
 	s := openWithLeader1(t)
 	s.Do("put x 1", "settle")
 	for range maxAutoChecked {
-		s.M.summary.Operations = append(s.M.summary.Operations, s.M.summary.Operations[0])
+		s.M.Viewer.Summary().Operations = append(s.M.Viewer.Summary().Operations, s.M.Viewer.Summary().Operations[0])
 	}
 	s.Press("6")
 	s.Shows("linearizability: not checked; :check checks it")
@@ -202,12 +202,12 @@ func TestCursorSelectsNodesAndKeysOfTheStores(t *testing.T) {
 	s := openWithLeader1(t)
 	s.Do("put x 1", "put y 2", "settle")
 	s.Press("6", "j", "l")
-	want := frame.Item{Kind: frame.Key, Node: s.M.selected, Name: "x"}
-	if got := s.M.cursor(frame.StoresPane); got != want {
+	want := frame.Item{Kind: frame.Key, Node: s.M.Viewer.Selected(), Name: "x"}
+	if got := s.M.Viewer.Cursor(frame.StoresPane); got != want {
 		t.Errorf("%+v is selected, want %+v", got, want)
 	}
 	s.Press("j")
-	if got := s.M.cursors[frame.StoresPane].Name; got != "y" {
+	if got := s.M.Viewer.Item(frame.StoresPane).Name; got != "y" {
 		t.Errorf("below x the key %q is selected, want y", got)
 	}
 }
@@ -216,12 +216,12 @@ func TestKeysSelectRecordsOfTheWAL(t *testing.T) {
 	labtest.RealFiles(t)
 	s := openWithLeader1(t)
 	s.Press("alt+1", "7", "k")
-	last := uint64(len(s.M.known.disk.Listing.Records))
-	if got := s.M.cursor(frame.FilesPane); got.Kind != frame.Record || got.Number != last {
+	last := uint64(len(s.M.lookups.disk.Listing.Records))
+	if got := s.M.Viewer.Cursor(frame.FilesPane); got.Kind != frame.Record || got.Number != last {
 		t.Errorf("%+v is selected, want the last record, number %d", got, last)
 	}
 	s.Press("k")
-	if got := s.M.cursor(frame.FilesPane).Number; got != last-1 {
+	if got := s.M.Viewer.Cursor(frame.FilesPane).Number; got != last-1 {
 		t.Errorf("above record %d, record %d is selected", last, got)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"raftviz/ui/internal/code/loopedit"
 	"raftviz/ui/internal/code/nodecode"
 	"raftviz/ui/screen/keyaction"
+	"raftviz/ui/screen/viewer"
 )
 
 // This file lets the user change the Ready loop in the code pane. Each change is a command "loop all".
@@ -36,60 +37,51 @@ func loopKeys() []binding {
 // loopActions are the actions of loopKeys.
 var loopActions = []keyaction.ID{keyaction.WhatBreaks, keyaction.SwitchCall, keyaction.EarlierCall, keyaction.LaterCall}
 
-// hasOwnLoop reports whether the nodes are those of a lab, with a loop that the command "loop" can replace.
-func (v *viewer) hasOwnLoop() bool {
-	return !v.mode.Traits().realTime && !v.recorded() && !v.runsProgram() && !v.state.Settings.Async
-}
-
-// selectsCode reports whether a line of a lab's loop is selected, while the cluster stands still.
-func (v *viewer) selectsCode() bool {
-	isSelected := v.pane() == frame.SourcePane && v.cursors[frame.SourcePane].Kind == frame.Code
-	return isSelected && !v.isCodeCovered() && v.hasOwnLoop() && !v.play.On()
-}
-
 // hasLoopKeys reports whether the keys of loopKeys work now.
-func (m *Model) hasLoopKeys() bool { return m.selectsCode() && !m.ShowsHarm() && whyFixed(m) == "" }
+func (m *Model) hasLoopKeys() bool {
+	return m.Viewer.SelectsCode() && !m.ShowsHarm() && whyFixed(m) == ""
+}
 
 // givenLoop returns the loop that the commands up to the shown step have given to the node of the code pane.
-func (v *viewer) givenLoop() (loop view.Loop, isGoFile bool) {
-	return loopedit.Given(v.commandsSoFar(), v.view(), v.situation().Node())
+func givenLoop(v *viewer.Viewer) (loop view.Loop, isGoFile bool) {
+	return loopedit.Given(commandsSoFar(v), v.View(), v.Situation().Node())
 }
 
 // commandsSoFar returns the commands that have made the steps up to the shown one.
-func (v *viewer) commandsSoFar() []string {
-	return v.state.Commands[:min(int(v.trace.step(v.at).Command), len(v.state.Commands))]
+func commandsSoFar(v *viewer.Viewer) []string {
+	return v.State().Commands[:min(int(v.Step(v.At()).Command), len(v.State().Commands))]
 }
 
 // ruleChangesLoop reports whether the node of the code pane breaks a rule that moves or drops a stage.
-func (v *viewer) ruleChangesLoop() bool {
-	n := v.view().Node(v.situation().Node())
+func ruleChangesLoop(v *viewer.Viewer) bool {
+	n := v.View().Node(v.Situation().Node())
 	return n != nil && node.LoopOf(view.Loop{}, n.Broken) != view.Loop{}
 }
 
 // editedLoop returns the loop in which the user has selected a line, nil if they cannot change it.
-func (v *viewer) editedLoop() *view.Loop {
-	if !v.selectsCode() {
+func editedLoop(v *viewer.Viewer) *view.Loop {
+	if !v.SelectsCode() {
 		return nil
 	}
-	return v.loopAround(v.cursors[frame.SourcePane])
+	return loopAround(v, v.Item(frame.SourcePane))
 }
 
 // chosenLoop is editedLoop, also while the user reads a call that they have opened from there.
-func (v *viewer) chosenLoop() *view.Loop {
-	opened := v.cursors[frame.StagesPane]
-	if v.opensCall && opened.Kind == frame.Code && v.hasOwnLoop() && !v.play.On() {
-		return v.loopAround(opened)
+func chosenLoop(v *viewer.Viewer, plays bool) *view.Loop {
+	opened := v.Item(frame.StagesPane)
+	if v.OpensCall() && opened.Kind == frame.Code && v.HasOwnLoop() && !plays {
+		return loopAround(v, opened)
 	}
-	return v.editedLoop()
+	return editedLoop(v)
 }
 
 // loopAround returns the loop that has a line of the code pane, nil if the user cannot change it.
-func (v *viewer) loopAround(item frame.Item) *view.Loop {
+func loopAround(v *viewer.Viewer, item frame.Item) *view.Loop {
 	line := nodecode.At(item.Name, int(item.Number))
-	if !nodecode.Find().IsInLoop(line) || v.ruleChangesLoop() {
+	if !nodecode.Find().IsInLoop(line) || ruleChangesLoop(v) {
 		return nil
 	}
-	if loop, isGoFile := v.givenLoop(); !isGoFile {
+	if loop, isGoFile := givenLoop(v); !isGoFile {
 		return &loop
 	}
 	return nil
@@ -104,17 +96,17 @@ func callOf(item frame.Item) view.Stage {
 }
 
 // selectCall selects the line that has the call of a stage.
-func (v *viewer) selectCall(s view.Stage) {
-	v.cursors[frame.SourcePane] = frame.Item{Kind: frame.Code, Step: v.at, Name: nodecode.File, Number: uint64(nodecode.Find().Stages[s])}
+func selectCall(v *viewer.Viewer, s view.Stage) {
+	v.Select(frame.SourcePane, frame.Item{Kind: frame.Code, Step: v.At(), Name: nodecode.File, Number: uint64(nodecode.Find().Stages[s])})
 }
 
 func canChangeLoop(m *Model) bool { return m.Allows(keyaction.ChangeLoop.Name()) }
 
 func whyNoOwnLoop(m *Model) string {
-	if m.state.Settings.Async {
+	if m.Viewer.State().Settings.Async {
 		return m.T("with AsyncStorageWrites a node has three lanes, and cannot get a loop")
 	}
-	return Unless(m.hasOwnLoop(), m.T("the loop can be changed only in a lab"))
+	return Unless(m.Viewer.HasOwnLoop(), m.T("the loop can be changed only in a lab"))
 }
 
 // whyLoopIsFixed returns why no key can change the loop of the code pane, "" if they can.
@@ -122,10 +114,10 @@ func whyLoopIsFixed(m *Model) string {
 	if why := cmp.Or(whyNoOwnLoop(m), m.mode.WhyForbidden(m, "loop all")); why != "" {
 		return why
 	}
-	if _, isGoFile := m.givenLoop(); isGoFile {
-		return m.F("%v runs a loop in Go; edit its file, or type :loop all default", m.situation().Node())
+	if _, isGoFile := givenLoop(&m.Viewer); isGoFile {
+		return m.F("%v runs a loop in Go; edit its file, or type :loop all default", m.Viewer.Situation().Node())
 	}
-	return Unless(!m.ruleChangesLoop(), m.F("%v breaks a rule that changes its loop", m.situation().Node()))
+	return Unless(!ruleChangesLoop(&m.Viewer), m.F("%v breaks a rule that changes its loop", m.Viewer.Situation().Node()))
 }
 
 // ShowLoop selects the first call of the Ready loop. It shows the code pane, if needed alone. From a harm, it returns to
@@ -136,15 +128,15 @@ func (m *Model) ShowLoop() {
 		return
 	}
 	m.Pause()
-	m.uncoverCode()
-	m.cursors[frame.StagesPane] = frame.Item{}
+	m.Viewer.UncoverCode()
+	m.Viewer.Deselect(frame.StagesPane)
 	m.editor.Top, m.editor.Held = 0, false
-	m.ClearStatus() // so that the caption explains the call
+	m.Status.Clear() // so that the caption explains the call
 	m.makeRoomForLoop()
-	if loop, isGoFile := m.givenLoop(); isGoFile {
+	if loop, isGoFile := givenLoop(&m.Viewer); isGoFile {
 		m.moveCursor(frame.SourcePane, 1)
 	} else {
-		m.selectCall(m.loopRows(loop)[0])
+		selectCall(&m.Viewer, m.loopRows(loop)[0])
 	}
 }
 
@@ -155,7 +147,7 @@ func (m *Model) BeginLoop() {
 }
 
 // UnselectCall ends the changing of the loop, so that the code pane shows the Ready's own calls again.
-func (m *Model) UnselectCall() { m.cursors[frame.SourcePane] = frame.Item{} }
+func (m *Model) UnselectCall() { m.Viewer.Deselect(frame.SourcePane) }
 
 // resetEditor gives the calls that are off their usual rows, except in a lesson, which can ask for these.
 func (m *Model) resetEditor() {
@@ -170,15 +162,17 @@ func (m *Model) solvesLoop() bool { return m.mode.AwaitsMove(m) && m.hasLoopKeys
 
 // makeRoomForLoop gives the focus to a code pane that has a row for each call. It reports whether the panes have changed.
 func (m *Model) makeRoomForLoop() bool {
-	page, zoom, showedCode := m.page, m.zoom, m.showsCode
+	page, zoom, showedCode := m.Viewer.Page(), m.Viewer.Zoomed(), m.Viewer.PrefersCode()
 	rows := frame.LoopRows * m.Frame().OptionRows()
 	hasRoom := func() bool { return m.Layout().Panes[frame.SourcePane].H > rows }
 	if !hasRoom() {
-		m.page, m.zoom, m.showsCode = frame.ReadyPage, false, true
+		m.Viewer.SetPage(frame.ReadyPage)
+		m.Viewer.Zoom(false)
+		m.Viewer.PreferCode(true)
 	}
-	m.focus[m.page] = frame.SourcePane
-	m.zoom = m.zoom || !hasRoom()
-	return m.page != page || m.zoom != zoom || m.showsCode != showedCode && !m.hasLesson()
+	m.Viewer.Focus(frame.SourcePane)
+	m.Viewer.Zoom(m.Viewer.Zoomed() || !hasRoom())
+	return m.Viewer.Page() != page || m.Viewer.Zoomed() != zoom || m.Viewer.PrefersCode() != showedCode && !m.hasLesson()
 }
 
 // loopChange returns a loop after a change to one of its stages, or why that is not possible.
@@ -192,7 +186,7 @@ func switchCall(m *Model, loop view.Loop, s view.Stage) (view.Loop, string) {
 func moveCall(by int) loopChange {
 	return func(m *Model, loop view.Loop, s view.Stage) (view.Loop, string) {
 		if !loop.Has(s) {
-			return loop, m.F("this call is off; %s switches it on", m.KeyOf(keyaction.SwitchCall))
+			return loop, m.F("this call is off; %s switches it on", m.Keys.Of(keyaction.SwitchCall))
 		}
 		stages := loop.Stages()
 		place := slices.Index(stages, s) + by
@@ -212,22 +206,22 @@ func moveCallTo(target view.Stage) loopChange {
 	}
 }
 
-func (v *viewer) loopRows(loop view.Loop) loopedit.Rows { return v.editor.Rows.Of(loop) }
+func (m *Model) loopRows(loop view.Loop) loopedit.Rows { return m.editor.Rows.Of(loop) }
 
 // holdRows keeps a call in the row that it has in a drawn frame. It ignores other items.
-func (v *viewer) holdRows(f *frame.Frame, call frame.Item) {
+func (m *Model) holdRows(f *frame.Frame, call frame.Item) {
 	i := slices.IndexFunc(f.HitAreas, func(a frame.HitArea) bool { return a.Item == call && !a.Rect.Empty() })
 	if i < 0 || callOf(call) == view.NoStage {
 		return
 	}
-	loop, _ := v.givenLoop()
-	v.editor.Top = f.HitAreas[i].Rect.Y
-	for _, s := range v.loopRows(loop) {
+	loop, _ := givenLoop(&m.Viewer)
+	m.editor.Top = f.HitAreas[i].Rect.Y
+	for _, s := range m.loopRows(loop) {
 		for line, last := nodecode.Find().Of(s); line <= last; line++ {
 			if uint64(line) == call.Number {
 				return
 			}
-			v.editor.Top--
+			m.editor.Top--
 		}
 	}
 }
@@ -235,25 +229,25 @@ func (v *viewer) holdRows(f *frame.Frame, call frame.Item) {
 // changeCall returns the action that changes the selected call, and gives the loop to all nodes.
 func changeCall(change loopChange) Action {
 	return func(m *Model) {
-		loop, s := m.editedLoop(), callOf(m.cursors[frame.SourcePane])
+		loop, s := editedLoop(&m.Viewer), callOf(m.Viewer.Item(frame.SourcePane))
 		if loop == nil || s == view.NoStage {
-			m.ShowError(m.F("select a call of the loop; %s selects the first one", m.KeyOf(keyaction.ChangeLoop)))
+			m.Status.ShowError(m.F("select a call of the loop; %s selects the first one", m.Keys.Of(keyaction.ChangeLoop)))
 			return
 		}
 		if m.makeRoomForLoop() {
 			return // the user could not see what the key would change
 		}
-		m.holdRows(m.drawn(), m.cursors[frame.SourcePane])
+		m.holdRows(m.drawn(), m.Viewer.Item(frame.SourcePane))
 		m.editor.Rows = m.loopRows(*loop)
 		changed, why := change(m, *loop, s)
-		if m.Refuse(why) || changed == *loop { // a call can have passed only calls that are off
+		if m.Status.Refuse(why) || changed == *loop { // a call can have passed only calls that are off
 			return
 		}
 		m.Begin("loop all "+changed.String(), func(out Outcome) {
 			m.report(out, 0)
-			m.selectCall(s)
+			selectCall(&m.Viewer, s)
 			if out.Err == nil && !out.forked {
-				m.ShowNote(m.T("all nodes have this loop from their next Ready on"))
+				m.Status.ShowNote(m.T("all nodes have this loop from their next Ready on"))
 			}
 		})
 	}
@@ -264,7 +258,7 @@ func (m *Model) dropTarget(x, y int) view.Stage {
 	if m.draggedRow == 0 || m.draggedRow == y || !m.hasLoopKeys() {
 		return view.NoStage
 	}
-	if area := m.drawn().HitAt(x, y); area != nil && callOf(area.Item) != callOf(m.cursors[frame.SourcePane]) {
+	if area := m.drawn().HitAt(x, y); area != nil && callOf(area.Item) != callOf(m.Viewer.Item(frame.SourcePane)) {
 		return callOf(area.Item)
 	}
 	return view.NoStage
@@ -272,7 +266,7 @@ func (m *Model) dropTarget(x, y int) view.Stage {
 
 // dropCall moves the selected call to the row of another one, at the end of a drag.
 func dropCall(m *Model, target view.Stage) {
-	if !m.Refuse(m.row(keyaction.LaterCall).whyNot(m)) {
+	if !m.Status.Refuse(m.Keys.row(keyaction.LaterCall).whyNot(m)) {
 		changeCall(moveCallTo(target))(m)
 	}
 }
@@ -293,7 +287,7 @@ func (m *Model) loopHints() (hints []frame.Hint) {
 
 // possibleChanges returns the actions of loopKeys that do something with the selected line.
 func (m *Model) possibleChanges() []keyaction.ID {
-	loop, s := m.editedLoop(), callOf(m.cursors[frame.SourcePane])
+	loop, s := editedLoop(&m.Viewer), callOf(m.Viewer.Item(frame.SourcePane))
 	if loop == nil || s == view.NoStage {
 		return []keyaction.ID{keyaction.WhatBreaks}
 	}
@@ -316,7 +310,7 @@ func (m *Model) loopButtons() (all []Button) {
 		return nil
 	}
 	for _, id := range loopActions {
-		all = append(all, m.ButtonFor(id))
+		all = append(all, m.Keys.ButtonFor(id))
 	}
 	return all
 }

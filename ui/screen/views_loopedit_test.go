@@ -12,7 +12,6 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/code/nodecode"
-	"raftviz/ui/internal/code/usercode"
 	"raftviz/ui/screen/keyaction"
 )
 
@@ -23,7 +22,7 @@ const goLoop = "../../cluster/session/testdata/released/loop.go"
 
 func wantLoop(t *testing.T, m *Model, want string) {
 	t.Helper()
-	for _, n := range m.view().Nodes {
+	for _, n := range m.Viewer.View().Nodes {
 		if got := n.Loop.String(); got != want {
 			t.Fatalf("%v has the loop %q, want %q:\n%s", n.ID, got, want, m.View())
 		}
@@ -148,7 +147,7 @@ func TestWithoutAdvanceTheAnswerIsThatOfRaftNode(t *testing.T) {
 	s := open(t, 120, 36, "cluster", "settle", "loop all save-wal append-storage send publish")
 	s.Press("M", "!")
 	playToTheEnd(s.M)
-	if note := s.M.status.Note; !strings.Contains(note, "Now raft gives n1 no further Ready") {
+	if note := s.M.Status.Current().Note; !strings.Contains(note, "Now raft gives n1 no further Ready") {
 		t.Errorf("the story is %q", note)
 	}
 }
@@ -185,14 +184,14 @@ func TestTheLoopSaysWhyItCannotChange(t *testing.T) {
 		"loop all " + goLoop:          "runs a loop in Go",
 	} {
 		s := open(t, 120, 36, "cluster", line, "settle")
-		steps := s.M.at
-		if s.Press("M"); !s.M.status.Error {
+		steps := s.M.Viewer.At()
+		if s.Press("M"); !s.M.Status.Current().Error {
 			s.Shows("what breaks?")
 			s.Lacks("earlier")
 			s.Press("x")
 		}
-		if !strings.Contains(s.M.status.Note, want) || s.M.at != steps {
-			t.Errorf("after %q, the status is %q at step %d", line, s.M.status.Note, s.M.at)
+		if !strings.Contains(s.M.Status.Current().Note, want) || s.M.Viewer.At() != steps {
+			t.Errorf("after %q, the status is %q at step %d", line, s.M.Status.Current().Note, s.M.Viewer.At())
 		}
 	}
 }
@@ -200,18 +199,22 @@ func TestTheLoopSaysWhyItCannotChange(t *testing.T) {
 func TestOnlyALabOffersToChangeTheLoop(t *testing.T) {
 	for name, change := range map[string]func(m *Model){
 		"live":      func(m *Model) { m.mode = realTimeMode{m.mode} },
-		"program":   func(m *Model) { m.trace.program = &usercode.Program{} },
-		"recording": func(m *Model) { m.recording = &Recording{} },
+		"recording": func(m *Model) { m.Viewer.ShowReport(&frame.Report{}); m.Viewer.SetPage(frame.ReadyPage) },
 	} {
 		m := open(t, 120, 36, "cluster", "settle").M
 		m.ShowLoop()
 		change(m)
-		if m.hasLoopKeys() || m.editedLoop() != nil || m.offersKey(keyaction.ChangeLoop) {
-			t.Errorf("%s offers it", name)
-		}
-		if canSearch := !m.row(keyaction.WhatBreaks).impossible(m); canSearch != (name == "program") {
-			t.Errorf("%s offers the search: %v", name, canSearch)
-		}
+		offersNoLoop(t, m, name)
+	}
+}
+
+// offersNoLoop fails if the screen offers to change the loop. Only a program has the search.
+func offersNoLoop(t testing.TB, m *Model, name string) {
+	if m.hasLoopKeys() || editedLoop(&m.Viewer) != nil || m.offersKey(keyaction.ChangeLoop) {
+		t.Errorf("%s offers it", name)
+	}
+	if canSearch := !m.Keys.row(keyaction.WhatBreaks).impossible(m); canSearch != (name == "program") {
+		t.Errorf("%s offers the search: %v", name, canSearch)
 	}
 }
 
@@ -222,14 +225,14 @@ func (realTimeMode) Traits() Traits { return Traits{realTime: true} }
 func TestTheHarmPlaysFromItsFirstFaultAndEscReturnsToTheLoop(t *testing.T) {
 	s := open(t, 80, 24, "cluster", "settle", "loop all send advance", "loop all "+sendsBeforeSave)
 	s.Press("M", "down", "!")
-	if step := s.M.trace.step(s.M.at); step.Leader() != 1 || !s.M.play.On() || s.M.page != frame.ClusterPage {
+	if step := s.M.Viewer.Step(s.M.Viewer.At()); step.Leader() != 1 || !s.M.Player.On() || s.M.Viewer.Page() != frame.ClusterPage {
 		t.Fatalf("the harm does not play from its first fault:\n%s", s.M.View())
 	}
 	s.Shows("The loop calls send before saveWAL.", "esc back to the loop")
 	playToTheEnd(s.M)
 	s.Shows("before saveWAL. n3 was cut off", "is gone.")
 	s.Press("esc")
-	if names := say.Each(s.M.state.Branches, branchName); !slices.Equal(names, []string{"main"}) || callOf(s.M.cursor(s.M.pane())) != view.ApplySnapshot {
+	if names := say.Each(s.M.Viewer.State().Branches, branchName); !slices.Equal(names, []string{"main"}) || callOf(s.M.Viewer.Cursor(s.M.Viewer.Pane())) != view.ApplySnapshot {
 		t.Errorf("the branches are %v:\n%s", names, s.M.View())
 	}
 	s.Shows("before saveWAL.", "what breaks?")
@@ -243,8 +246,8 @@ func TestABranchOnWhichTheUserHasWorkedStays(t *testing.T) {
 		s.Press("M", "!", "P")
 		s.Do(lines...)
 		s.Press("esc")
-		if names := say.Each(s.M.state.Branches, branchName); s.M.state.Branch.Name != "main" || !slices.Contains(names, "found-1") {
-			t.Errorf("after %v, the screen is on %s of %v", lines, s.M.state.Branch.Name, names)
+		if names := say.Each(s.M.Viewer.State().Branches, branchName); s.M.Viewer.State().Branch.Name != "main" || !slices.Contains(names, "found-1") {
+			t.Errorf("after %v, the screen is on %s of %v", lines, s.M.Viewer.State().Branch.Name, names)
 		}
 	}
 }
@@ -253,11 +256,11 @@ func TestABranchWithOtherStepsStaysAlthoughTheirNumberIsTheSame(t *testing.T) {
 	s := open(t, 120, 36, "cluster", "settle", "loop all send advance")
 	s.Press("M", "!", "P")
 	s.Do("goto newest", "undo")
-	for s.M.trace.newest() < s.M.explored.end {
+	for s.M.Viewer.Newest() < s.M.explored.end {
 		s.Do("note mine")
 	}
 	s.Press("esc")
-	if names := say.Each(s.M.state.Branches, branchName); !slices.Equal(names, []string{"main", "found-1"}) {
+	if names := say.Each(s.M.Viewer.State().Branches, branchName); !slices.Equal(names, []string{"main", "found-1"}) {
 		t.Errorf("the branches are %v", names)
 	}
 }
@@ -265,7 +268,7 @@ func TestABranchWithOtherStepsStaysAlthoughTheirNumberIsTheSame(t *testing.T) {
 func TestWhatBreaksPlaysTheHarmOfABrokenRule(t *testing.T) {
 	s := open(t, 120, 36, "cluster", "settle", "violate send-before-save")
 	s.Press("M", "!")
-	if !s.M.ShowsHarm() || !s.M.play.On() {
+	if !s.M.ShowsHarm() || !s.M.Player.On() {
 		t.Errorf("no harm plays:\n%s", s.M.View())
 	}
 }

@@ -1,7 +1,6 @@
 package screen
 
 import (
-	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/filter"
 	"raftviz/ui/internal/views/readytable"
@@ -10,51 +9,39 @@ import (
 
 // This file has the keys of the table of Readies. They go to the step that takes a Ready, so the whole screen follows.
 
-// isTable reports whether a pane has the table of Readies.
-func (v *viewer) isTable(p frame.Pane) bool {
-	var unknown view.Facts
-	if v.recorded() {
-		unknown = v.recording.report.Unknown
-	}
-	return p == frame.EventsPane && v.trace.len > 0 && readytable.ReplacesEvents(v.page, unknown, v.trace.lab.Copied())
-}
-
 // showsTable reports whether the table is on the screen.
 func showsTable(m *Model) bool {
-	return m.isTable(frame.EventsPane) && !m.Layout().Panes[frame.EventsPane].Empty()
+	return m.Viewer.IsTable(frame.EventsPane) && !m.Layout().Panes[frame.EventsPane].Empty()
 }
 
 // moveInTable goes down by a number of rows, or up if by is negative.
 func moveInTable(m *Model, by int) {
-	switch row := readytable.Move(m.content(), by); {
+	switch row := readytable.Move(m.Viewer.Content(), by); {
 	case row.Kind != frame.Nothing:
 		goToRow(m, row)
 	case by < 0:
-		m.ShowNote(m.T("the table has no earlier Ready"))
-	case m.Past() && m.found == nil && WhyBusy(m) == "":
+		m.Status.ShowNote(m.T("the table has no earlier Ready"))
+	case m.Viewer.Past() && m.Viewer.Found() == nil && WhyBusy(m) == "":
 		lookAtNewest(m)
-	case m.found == nil && whyNothingFollows(m) == "":
-		m.ShowNote(m.F("this is the newest Ready; %s runs to the next one", m.KeyOf(keyaction.NextReady)))
+	case m.Viewer.Found() == nil && whyNothingFollows(m) == "":
+		m.Status.ShowNote(m.F("this is the newest Ready; %s runs to the next one", m.Keys.Of(keyaction.NextReady)))
 	default:
-		m.ShowNote(m.T("the table has no later Ready"))
+		m.Status.ShowNote(m.T("the table has no later Ready"))
 	}
 }
 
 // goToRow shows the step of a row, and selects its node.
 func goToRow(m *Model, row frame.Item) {
 	if why := WhyBusy(m); why != "" {
-		m.ShowError(why)
+		m.Status.ShowError(why)
 		return
 	}
 	m.Pause()
-	if row.Node != 0 {
-		m.selectNode(row.Node)
-	}
-	m.skimmed = false
+	m.Viewer.SelectRow(row)
 	openReady(m, row.Step)
 }
 
-func isInTable(m *Model) bool { return m.isTable(m.pane()) }
+func isInTable(m *Model) bool { return m.Viewer.IsTable(m.Viewer.Pane()) }
 
 // ranksInTable has the keys whose place in the bottom line changes while the table has the focus.
 var ranksInTable = map[keyaction.ID]rank{
@@ -65,10 +52,10 @@ var ranksInTable = map[keyaction.ID]rank{
 // jumpInTable goes to the first row (end is 0) or the last one (end is 1). Without a filter, the end is the newest step, so
 // that the next command starts no branch.
 func jumpInTable(m *Model, end int) {
-	row := readytable.Ends(m.content())[end]
+	row := readytable.Ends(m.Viewer.Content())[end]
 	switch {
-	case end == 1 && m.found == nil:
-		m.row(keyaction.Newest).perform(m)
+	case end == 1 && m.Viewer.Found() == nil:
+		m.Keys.row(keyaction.Newest).perform(m)
 	case row.Kind != frame.Nothing:
 		goToRow(m, row)
 	}

@@ -31,7 +31,7 @@ func requireRow(t *testing.T, s *screen, node string, number int) {
 func TestKeysAndClicksMoveInTheTable(t *testing.T) {
 	t.Parallel()
 	s := openTable(t)
-	newest := s.M.trace.newest()
+	newest := s.M.Viewer.Newest()
 	s.Click("n2 #6")
 	_, y := s.Find("n2 #6")
 	for _, move := range []struct {
@@ -48,8 +48,8 @@ func TestKeysAndClicksMoveInTheTable(t *testing.T) {
 	requireRow(t, s, "n1", 1)
 	s.Shows("no earlier Ready")
 	s.Press("end")
-	if s.M.at != newest || s.M.trace.newest() != newest {
-		t.Errorf("the keys have led to step %d of %d, want %d", s.M.at, s.M.trace.newest(), newest)
+	if s.M.Viewer.At() != newest || s.M.Viewer.Newest() != newest {
+		t.Errorf("the keys have led to step %d of %d, want %d", s.M.Viewer.At(), s.M.Viewer.Newest(), newest)
 	}
 }
 
@@ -96,8 +96,8 @@ func TestAFilterChoosesRowsOfTheTable(t *testing.T) {
 	s := openTable(t, "run 2 settled")
 	for filter, matches := range map[string]int{"key:x": 6, "x=1 committed": 3, "n1": 8, "kind:MsgVoteResp": 2, "kind:voted": 3, "#6": 3, "entry 5": 6, "put a": 0} {
 		s.Press("/", filter, "enter")
-		if s.Shows("/ "+filter, "HardState"); len(s.M.found.Events) != matches {
-			t.Errorf("%s matches %d rows, want %d", filter, len(s.M.found.Events), matches)
+		if s.Shows("/ "+filter, "HardState"); len(s.M.Viewer.Found().Events) != matches {
+			t.Errorf("%s matches %d rows, want %d", filter, len(s.M.Viewer.Found().Events), matches)
 		}
 		s.Press("F")
 	}
@@ -130,7 +130,7 @@ func BenchmarkTable(b *testing.B) {
 				for b.Loop() {
 					_ = s.M.View()
 				}
-				b.ReportMetric(float64(s.M.trace.len), "steps")
+				b.ReportMetric(float64(s.M.Viewer.Len()), "steps")
 			})
 		}
 	}

@@ -60,9 +60,9 @@ func TestTheSwitchMovesNoPane(t *testing.T) {
 		s.Do("put x 1", "next")
 		for _, size := range append(factSizes, [2]int{44, 40}, [2]int{60, 20}) {
 			s.Resize(size[0], size[1])
-			step, before := s.M.at, placesOfViewOne(s)
+			step, before := s.M.Viewer.At(), placesOfViewOne(s)
 			s.Click("# simple")
-			if after := placesOfViewOne(s); after != before || s.M.at != step || s.M.level() != ringlayout.WithoutNumbers {
+			if after := placesOfViewOne(s); after != before || s.M.Viewer.At() != step || s.M.Viewer.Content().Level != ringlayout.WithoutNumbers {
 				t.Errorf("%d nodes at %v have the places %s, and then %s:\n%s", nodes, size, before, after, s.M.View())
 			}
 			s.Click("# numbers")
@@ -85,7 +85,7 @@ func TestAConfigurationKeepsItsOwnUseOfTheKeyForNumbers(t *testing.T) {
 	o := Options{Appearance: Appearance{StartsWithRing: true, Keys: map[string][]string{"step": {"#"}}}}
 	s := &screen{screentest.Open(t, 80, 24, o.Probe)}
 	s.Press("#")
-	if s.M.at != 1 || s.M.level() != ringlayout.WithNumbers {
+	if s.M.Viewer.At() != 1 || s.M.Viewer.Content().Level != ringlayout.WithNumbers {
 		t.Errorf("the key has not made a step:\n%s", s.M.View())
 	}
 	s.Lacks("# simple")
@@ -129,7 +129,7 @@ func TestTheListDoesNotShrinkWhenTheScreenGrows(t *testing.T) {
 			rows = append(rows, plan.List.H)
 		}
 		if !slices.IsSorted(rows) || rows[len(rows)-1] == rows[1] {
-			t.Errorf("at level %v, the sizes %v have %v rows", s.M.level(), factSizes, rows)
+			t.Errorf("at level %v, the sizes %v have %v rows", s.M.Viewer.Content().Level, factSizes, rows)
 		}
 	}
 }

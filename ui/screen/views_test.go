@@ -44,8 +44,8 @@ func TestViews(t *testing.T) {
 	defer disk.SetSegmentBytes(wal.SegmentSizeBytes)
 	disk.SetSegmentBytes(1 << 20) // the default, which the disk view shows
 	s := open(t, 80, 24, richSession...)
-	if s.M.status.Error {
-		t.Fatalf("a command of the session fails: %+v", s.M.status)
+	if s.M.Status.Current().Error {
+		t.Fatalf("a command of the session fails: %+v", s.M.Status.Current())
 	}
 	for _, size := range [][2]int{{80, 24}, {120, 40}, {200, 60}} {
 		s.M.width, s.M.height = size[0], size[1]
@@ -64,9 +64,9 @@ func TestViews(t *testing.T) {
 // pressView presses the key of a view, and again if view 1 then has the other arrangement.
 func (s *screen) pressView(name string) {
 	p, _ := frame.ParsePage(name)
-	s.Press(s.M.KeyOf(keyaction.View(p)))
-	if s.M.viewName() != name {
-		s.Press(s.M.KeyOf(keyaction.View(p)))
+	s.Press(s.M.Keys.Of(keyaction.View(p)))
+	if s.M.Viewer.ViewName() != name {
+		s.Press(s.M.Keys.Of(keyaction.View(p)))
 	}
 }
 

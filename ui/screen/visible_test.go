@@ -58,7 +58,7 @@ func TestStepByHandReturnsToAClusterThatIsStillNew(t *testing.T) {
 	first := p.M
 	for _, keys := range [][]string{{"H"}, {"H", ":examples put", "enter", "H"}, {":examples put", "enter", ":walk tour", "enter", "H"}} {
 		p.Press(keys...)
-		if choose(); p.M != first || p.M.at != 0 || p.M.home != nil {
+		if choose(); p.M != first || p.M.Viewer.At() != 0 || p.M.home != nil {
 			t.Fatalf("after %q, the cluster is not shown:\n%s", keys, p.M.View())
 		}
 	}
@@ -90,7 +90,7 @@ func TestTheDiskViewKnowsThatRaftRefusesACommitIndexAfterTheLog(t *testing.T) {
 		"loop 3 save-wal save-snapshot apply-snapshot append-storage send publish advance", "crash 3 at save-snapshot", "run 3")
 	s.Press("alt+3", "7")
 	s.Shows("the restart fails")
-	if s.Press("R"); s.M.node().Up {
+	if s.Press("R"); s.M.Viewer.Node().Up {
 		t.Error("the restart has not failed")
 	}
 }
@@ -119,7 +119,7 @@ func TestTheLessonLoopShowsAllCallsAndWholeTexts(t *testing.T) {
 func TestAMovingMessageHasAWholeLabel(t *testing.T) {
 	s := open(t, 80, 24, "cluster", "settle", "campaign 2", "stage 2 2")
 	pane := s.M.Layout().Panes[frame.MessagesPane]
-	for s.M.Update(screentest.Runes("s")); s.M.play.Motion.Left() > 0; s.M.play.Motion.Next() {
+	for s.M.Update(screentest.Runes("s")); s.M.Player.Motion.Left() > 0; s.M.Player.Motion.Next() {
 		arrows := s.M.draw().Rows(pane.Y+1, pane.Y+3).Render(grid.Plain())
 		if regexp.MustCompile(`\w`).MatchString(strings.ReplaceAll(arrows, " MsgVote ", "")) {
 			t.Fatalf("a label is cut off:\n%s", arrows)
@@ -131,6 +131,6 @@ func TestAMovingMessageHasAWholeLabel(t *testing.T) {
 func TestTheDiskViewShowsFilesThatAreNewerThanItsSteps(t *testing.T) {
 	s := open(t, 120, 40, "cluster", "settle")
 	s.Press("7")
-	s.M.known.disk.Step += 100_000
+	s.M.lookups.disk.Step += 100_000
 	s.Shows("a restart recovers")
 }

@@ -86,8 +86,8 @@ func TestEveryViewShowsWatchedNodes(t *testing.T) {
 		m.chooseNode(id)
 		for p := range frame.Pages {
 			m.showView(p)
-			for at := m.trace.newest(); at >= 0; at -= m.trace.newest()/labtest.Size(2, 40) + 1 {
-				m.at = at
+			for at := m.Viewer.Newest(); at >= 0; at -= m.Viewer.Newest()/labtest.Size(2, 40) + 1 {
+				m.Viewer.GoTo(at)
 				if m.View() == "" {
 					t.Fatalf("the view %v of step %d is empty", p, at)
 				}

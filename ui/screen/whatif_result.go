@@ -48,7 +48,7 @@ type seedsPager struct {
 }
 
 func (p *seedsPager) key(m *Model, k tea.KeyMsg) {
-	if p.Searching() || m.actionIn(onMain, k) != keyaction.Inspect {
+	if p.Searching() || m.Keys.actionIn(onMain, k) != keyaction.Inspect {
 		p.pager.key(m, k)
 		return
 	}

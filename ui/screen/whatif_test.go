@@ -12,8 +12,8 @@ func TestTheMenuRunsTheCommandsWithOtherSettings(t *testing.T) {
 	s.Shows("← 4 →", "← 2 →", "200 ms in etcd", "out of range")
 	s.Press("enter")
 	s.Shows("rerun nodes=4 election=2", "ticks without a working leader", "★ leads", "★★★")
-	if v := s.M.view(); len(v.Nodes) != 4 || v.Tick != 12 || len(s.M.state.Branches) != 2 {
-		t.Errorf("%d nodes in tick %d, with the branches %v", len(v.Nodes), v.Tick, s.M.state.Branches)
+	if v := s.M.Viewer.View(); len(v.Nodes) != 4 || v.Tick != 12 || len(s.M.Viewer.State().Branches) != 2 {
+		t.Errorf("%d nodes in tick %d, with the branches %v", len(v.Nodes), v.Tick, s.M.Viewer.State().Branches)
 	}
 }
 
@@ -26,7 +26,7 @@ func TestEnterOpensTheWorstSeed(t *testing.T) {
 	s.Enter("seeds 21")
 	const want = "rerun seed=20" // only this run elects nobody in time
 	s.Press("enter")
-	if got := fmt.Sprint("rerun seed=", s.M.state.Settings.Seed); got != want || len(s.M.state.Branches) != 2 {
+	if got := fmt.Sprint("rerun seed=", s.M.Viewer.State().Settings.Seed); got != want || len(s.M.Viewer.State().Branches) != 2 {
 		t.Errorf("the screen shows %q, want %q on a new branch", got, want)
 	}
 }
@@ -43,13 +43,13 @@ func TestKeysReachTheLimitsAndLeaseReads(t *testing.T) {
 	s := open(t, 80, 24, "cluster", "run 1")
 	s.Enter("readonly")
 	s.Press("right", "down", "right", "right", "down", "left", "enter")
-	if got := s.M.state.Settings; got.ReadOnly != "lease" || !got.CheckQuorum || got.Inflight != 2 || got.Uncommitted != 240 {
+	if got := s.M.Viewer.State().Settings; got.ReadOnly != "lease" || !got.CheckQuorum || got.Inflight != 2 || got.Uncommitted != 240 {
 		t.Errorf("the settings are %+v", got)
 	}
 	s.Press("esc")
 	s.Enter("set checkq")
 	s.Press("right", "enter")
-	if got := s.M.state.Settings; got.ReadOnly != "safe" || got.CheckQuorum {
+	if got := s.M.Viewer.State().Settings; got.ReadOnly != "safe" || got.CheckQuorum {
 		t.Errorf("without CheckQuorum, the settings are %+v", got)
 	}
 }

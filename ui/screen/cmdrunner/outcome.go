@@ -50,7 +50,7 @@ type State struct {
 
 // At returns the number of the step that the session looks at. A live cluster may have made and
 // dropped steps since, so the result is limited to oldest..newest.
-func (s *State) At(oldest, newest int) int {
+func (s State) At(oldest, newest int) int {
 	if s.Branch.At >= s.Branch.Newest {
 		return newest
 	}
@@ -58,7 +58,7 @@ func (s *State) At(oldest, newest int) int {
 }
 
 // Command returns the text of command number i, counted from 1. It returns "" if there is none.
-func (s *State) Command(i int) string {
+func (s State) Command(i int) string {
 	if i < 1 || i > len(s.Commands) {
 		return ""
 	}

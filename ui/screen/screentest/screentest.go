@@ -21,9 +21,7 @@ const WaitLimit = 20 * time.Second
 // Model stands for *screen.Model.
 type Model interface {
 	View() string
-	Status() frame.Status
 	Layout() frame.Layout
-	Plays() bool
 	Close() error
 }
 
@@ -39,6 +37,8 @@ type Probe[M Model] interface {
 	OpenPrompt(text string)
 	UnsuppliedKeys() []string
 	Drawn() *frame.Frame
+	TopStatus() frame.Status
+	Plays() bool
 }
 
 // Driver gives messages to the screens of one user. Its methods return when the visible screen is idle.
@@ -107,7 +107,7 @@ func (d *Driver[M]) PlayNext() time.Duration {
 func (d *Driver[M]) PlayToTheEnd() {
 	d.T.Helper()
 	for range 1000 {
-		if !d.M.Plays() {
+		if !d.Plays() {
 			return
 		}
 		d.PlayNext()
@@ -128,8 +128,8 @@ func (d *Driver[M]) Do(lines ...string) {
 	d.T.Helper()
 	for _, line := range lines {
 		d.Press(":", line, "enter")
-		if d.M.Status().Error {
-			d.T.Fatalf("%s: %s", line, d.M.Status().Note)
+		if d.TopStatus().Error {
+			d.T.Fatalf("%s: %s", line, d.TopStatus().Note)
 		}
 	}
 }
@@ -158,7 +158,7 @@ func (d *Driver[M]) Lacks(texts ...string) {
 // Status fails unless the status row shows this command line, and a note that contains this text.
 func (d *Driver[M]) Status(line, note string) {
 	d.T.Helper()
-	if st := d.M.Status(); st.Line != line || !strings.Contains(st.Note, note) {
+	if st := d.TopStatus(); st.Line != line || !strings.Contains(st.Note, note) {
 		d.T.Fatalf("the status is %q, %q; want %q, %q", st.Line, st.Note, line, note)
 	}
 }

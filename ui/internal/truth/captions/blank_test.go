@@ -31,10 +31,10 @@ func pressAndWatch(d *driver, key string) bool {
 	_, cmd := d.Update(screentest.KeyPresses(key)[0])
 	isShown := showsCaption(d)
 	d.Wait(cmd)
-	for i := 0; i < 25 && d.M.Plays() && showsCaption(d); i++ {
+	for i := 0; i < 25 && d.M.Player.On() && showsCaption(d); i++ {
 		d.PlayNext()
 	}
-	if isShown = isShown && showsCaption(d); isShown && d.M.Plays() {
+	if isShown = isShown && showsCaption(d); isShown && d.M.Player.On() {
 		return pressAndWatch(d, "P")
 	}
 	return isShown
@@ -48,7 +48,7 @@ func pressAtRandom(t *testing.T, d *driver, random *rand.Rand, series int, way *
 		key := timeKeys[random.IntN(len(timeKeys))]
 		for range 1 + random.IntN(6) {
 			if *way = append(*way, key); !pressAndWatch(d, key) {
-				t.Fatalf("no caption in step %d, after %q:\n%s", d.M.At(), *way, d.M.View())
+				t.Fatalf("no caption in step %d, after %q:\n%s", d.M.Viewer.At(), *way, d.M.View())
 			}
 		}
 	}

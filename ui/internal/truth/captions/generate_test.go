@@ -62,9 +62,9 @@ func play(t *testing.T, seed uint64) (all []shown) {
 		if d.M.Frame().Dialog != nil {
 			d.Press("esc")
 		}
-		at := d.M.At()
-		s := shown{Input: input, Step: at, before: &d.M.Step(max(at-1, 0)).View, after: &d.M.Step(at).View}
-		if status := d.M.Status(); status.Explains {
+		at := d.M.Viewer.At()
+		s := shown{Input: input, Step: at, before: &d.M.Viewer.Step(max(at-1, 0)).View, after: &d.M.Viewer.Step(at).View}
+		if status := d.M.Status.Current(); status.Explains {
 			s.Caption = status.Note
 		}
 		all = append(all, s)

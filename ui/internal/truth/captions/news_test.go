@@ -21,7 +21,7 @@ var routine = regexp.MustCompile(`^(A heartbeat of|Heartbeats of|The heartbeats?
 
 // listNews returns what has happened to a node in some steps, apart from heartbeats. It reads no summary of the tick.
 func listNews(d *driver, id view.NodeID, before, last int) (news []string) {
-	was, n := d.M.Step(before).View.Node(id), d.M.Step(last).View.Node(id)
+	was, n := d.M.Viewer.Step(before).View.Node(id), d.M.Viewer.Step(last).View.Node(id)
 	if was == nil || !was.Up || !n.Up {
 		return nil
 	}
@@ -36,7 +36,7 @@ func listNews(d *driver, id view.NodeID, before, last int) (news []string) {
 		}
 	}
 	for at := before + 1; at <= last; at++ {
-		if rd := d.M.Step(at).NewReady(); rd != nil && slices.ContainsFunc(rd.Messages, rejects) {
+		if rd := d.M.Viewer.Step(at).NewReady(); rd != nil && slices.ContainsFunc(rd.Messages, rejects) {
 			news = append(news, "a rejection")
 		}
 	}
@@ -46,15 +46,15 @@ func listNews(d *driver, id view.NodeID, before, last int) (news []string) {
 // checkNewsFirst checks the caption and the rows of the shown tick, and counts its kinds of news.
 func checkNewsFirst(t *testing.T, d *driver, way []string, seen map[string]int) {
 	tick := d.M.Frame().Tick
-	if tick == nil || !d.M.Status().Explains {
+	if tick == nil || !d.M.Status.Current().Explains {
 		return
 	}
 	for i, r := range tick.Rows {
-		news := listNews(d, r.Now.ID, tick.Before.Step, d.M.At())
+		news := listNews(d, r.Now.ID, tick.Before.Step, d.M.Viewer.At())
 		if news == nil {
 			continue
 		}
-		for _, text := range []string{d.M.Status().Note, tick.Changes(&tick.Rows[i])[0].Text.String()} {
+		for _, text := range []string{d.M.Status.Current().Note, tick.Changes(&tick.Rows[i])[0].Text.String()} {
 			if routine.MatchString(text) {
 				t.Fatalf("%v has %q, but the screen begins with %q, after %q", r.Now.ID, news, text, way)
 			}

@@ -20,7 +20,7 @@ func lastCaption(t *testing.T, width int, script string) string {
 			d.Do(input)
 		}
 	}
-	return d.M.Status().Note
+	return d.M.Status.Current().Note
 }
 
 func TestACaptionNamesWhatIsUnusual(t *testing.T) {
