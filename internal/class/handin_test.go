@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/command"
 	"raftviz/cluster/grade"
 	"raftviz/ui/lessons"
 	"raftviz/ui/screen"
@@ -252,7 +253,9 @@ func (p *program) beginEndlessCommand() {
 		return cmdrunner.Outcome{}
 	}
 	p.SetMaxWait(0)
-	p.Update(func() { p.M.BeginWork("wait", wait, func(screen.Outcome) {}) })
+	p.Update(func() {
+		p.M.BeginWork(command.Line{Text: "wait", Spec: command.Find("wait")}, wait, func(screen.Outcome) {})
+	})
 }
 
 func TestNothingIsHandedInWhileACommandRuns(t *testing.T) {

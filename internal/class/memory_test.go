@@ -17,6 +17,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"raftviz/cluster"
+	"raftviz/cluster/command"
 	"raftviz/cluster/labtest"
 	"raftviz/ui/screen"
 	"raftviz/ui/screen/cmdrunner"
@@ -157,9 +158,9 @@ func (s *student) runThroughPause(line string) <-chan error {
 	ended, start := make(chan error, 1), make(chan struct{})
 	s.waitUntil(func(m *screen.Model) bool {
 		s.guest.account.Add(&pauseWatcher{sync.OnceFunc(func() { start <- struct{}{} })})
-		m.BeginWork(line, func(e *cmdrunner.Engine) cmdrunner.Outcome {
+		m.BeginWork(command.Read(line), func(e *cmdrunner.Engine) cmdrunner.Outcome {
 			<-start
-			return e.Run(line)
+			return e.Run(command.Read(line))
 		}, func(out screen.Outcome) { ended <- out.Err })
 		return true
 	})

@@ -13,6 +13,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/muesli/termenv"
 
+	"raftviz/cluster/command"
 	"raftviz/internal/class/classfile"
 	"raftviz/ui/lessons"
 	"raftviz/ui/lessons/lessonstate"
@@ -346,9 +347,9 @@ func TestACommandIsSavedWhileTheNextOneRuns(t *testing.T) {
 	s := seatStudent(t, NewHall(1))
 	s.run("run 3")
 	s.waitUntil(func(m *screen.Model) bool {
-		m.BeginWork("seeds", func(e *cmdrunner.Engine) cmdrunner.Outcome {
+		m.BeginWork(command.Line{Text: "seeds", Spec: command.Find("seeds")}, func(e *cmdrunner.Engine) cmdrunner.Outcome {
 			<-t.Context().Done()
-			return e.Run("print tick")
+			return e.Run(command.Read("print tick"))
 		}, func(screen.Outcome) {})
 		return true
 	})

@@ -8,6 +8,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"raftviz/cluster/command"
 	"raftviz/ui/screen"
 	"raftviz/ui/screen/cmdrunner"
 	"raftviz/ui/screen/screentest"
@@ -45,9 +46,9 @@ func TestKeysWaitForTheStartOfALesson(t *testing.T) {
 func (s *lessonScreen) engine() (e *cmdrunner.Engine) {
 	work := func(given *cmdrunner.Engine) cmdrunner.Outcome {
 		e = given
-		return e.Run("") // an empty line does nothing
+		return e.Run(command.Line{}) // an empty line does nothing
 	}
-	s.Send(func() { s.M.BeginWork("", work, func(screen.Outcome) {}) })
+	s.Send(func() { s.M.BeginWork(command.Read(""), work, func(screen.Outcome) {}) })
 	return e
 }
 

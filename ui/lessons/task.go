@@ -59,7 +59,7 @@ func (l *lessonMode) enterTask(m *screen.Model, p lessonstate.Position, then fun
 	}
 	if w.Attempt.Branch == "" || l.discards {
 		w.Attempt, l.discards = frame.Attempt{Hints: w.Attempt.Hints}, false
-		m.BeginWork("fork", func(e *cmdrunner.Engine) cmdrunner.Outcome { return e.BeginTask(&task.Task) }, entered)
+		m.BeginWork(command.Line{Text: "fork", Spec: command.Find("fork")}, func(e *cmdrunner.Engine) cmdrunner.Outcome { return e.BeginTask(&task.Task) }, entered)
 		return
 	}
 	l.showAttempt(m, entered)
@@ -92,7 +92,7 @@ func (l *lessonMode) NoteMoves(m *screen.Model) {
 	}
 	a.Standing, a.Student, l.walk.Scroll = now, 0, 0
 	if now.Reached && !before.Reached {
-		l.stepped = !m.Player.On() && command.SpecOf(m.Status.Current().Line).Does(command.RunsSteps)
+		l.stepped = !m.Player.On() && m.Status.Command().Spec.Does(command.RunsSteps)
 		m.Pause()
 		l.saveProgress(m)
 		l.suggestSave(m)
@@ -147,7 +147,7 @@ func (l *lessonMode) searchMove(m *screen.Model) {
 		move, out = e.NextMove()
 		return out
 	}
-	m.BeginWork("can", search, func(out screen.Outcome) {
+	m.BeginWork(command.Line{Text: "can", Spec: command.Find("can")}, search, func(out screen.Outcome) {
 		if out.Err != nil {
 			m.Fail(out, 0)
 			return

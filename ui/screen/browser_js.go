@@ -32,10 +32,10 @@ const (
 // A page has no HTTP clients.
 type httpPorts struct{}
 
-func (Options) listen(string) (*httpPorts, error) { return nil, nil }
-func (r *runner) usePorts(ports *httpPorts)       { r.ports = ports }
-func (*Model) serve(func(tea.Msg))                {}
-func (*runner) closePorts() error                 { return nil }
+func (Options) listen(int) (*httpPorts, error) { return nil, nil }
+func (r *runner) usePorts(ports *httpPorts)    { r.ports = ports }
+func (*Model) serve(func(tea.Msg))             {}
+func (*runner) closePorts() error              { return nil }
 
 // usualPeerURL is right only for the members up to 6. The page's help adds member 4.
 func usualPeerURL(id view.NodeID) string { return fmt.Sprintf("http://127.0.0.1:%d2379", uint64(id)) }

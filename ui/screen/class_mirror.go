@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"raftviz/cluster"
+	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
@@ -44,7 +45,7 @@ func (m *Model) ReadFrom(s *session.Session) { m.engine.Use(s) }
 
 // Mirror shows a scene, whose steps the session must have. commands have made them. No command may be running.
 func (m *Model) Mirror(s Scene, commands []string) {
-	out := m.engine.Run(fmt.Sprintf("goto %d", s.At))
+	out := m.engine.Run(command.Line{Text: fmt.Sprint("goto ", s.At), Spec: command.Find("goto")})
 	out.Steps = s.steps
 	m.applyOutcome(out)
 	state := m.Viewer.State()

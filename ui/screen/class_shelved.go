@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 
+	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 	"raftviz/ui/frame"
 	"raftviz/ui/screen/cmdrunner"
@@ -113,7 +114,7 @@ func (r *restoring) Start(m *Model, lines []string) {
 			err = out.Err
 			return out
 		}
-		m.BeginWork("recover", restore, func(Outcome) { r.finish(m, leftOut, err) })
+		m.BeginWork(command.Line{Text: "recover"}, restore, func(Outcome) { r.finish(m, leftOut, err) })
 	})
 }
 

@@ -69,11 +69,10 @@ func (b *binding) whyHinting(m *Model) string {
 }
 
 // whyHinting returns why a line of the prompt does not run during a vote, "" if it runs.
-func (s shell) whyHinting(line string) string {
+func (s shell) whyHinting(line command.Line) string {
 	m := s.m
 	hintless := shell{m: m, words: slices.Concat([]PromptWord{homeScreenWord(), quitWord()}, learnWords(), lookWords(), m.role.Words(), m.mode.Words())}
-	isHelp := command.SpecOf(line) == command.Find("help")
-	return Unless(isHelp || hintless.wordOf(line) != nil, whyVoting(m))
+	return Unless(line.Is("help") || hintless.wordOf(line.Text) != nil, whyVoting(m))
 }
 
 // isVote reports whether a key is a vote that the open box must not take.

@@ -102,7 +102,9 @@ func (tw *twins) press(keys ...string) {
 
 // ask leaves out the replays of "why", which need all data.
 func (tw *twins) ask(line string) {
-	tw.look(line, func(m *Model) tea.Msg { return func() { m.runLine(line, false, session.WithoutForecast) } })
+	tw.look(line, func(m *Model) tea.Msg {
+		return func() { m.runLine(command.Read(line), false, session.WithoutForecast) }
+	})
 	tw.press("esc")
 }
 

@@ -139,10 +139,7 @@ func checkReplays(t *testing.T, file string, inCommand bool) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	start, err := Options{}.lines(saved)
-	if err != nil {
-		t.Fatal(err)
-	}
+	start := Options{}.lines(saved)
 	if shown := open(t, 80, 24, start...); shown.M.Viewer.Len() != s.Lab().Len() {
 		t.Errorf("--script shows %d steps, load makes %d", shown.M.Viewer.Len(), s.Lab().Len())
 	}

@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/debuggee/linelog"
+	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -23,8 +24,8 @@ type crashOrigin struct {
 }
 
 // isOnSelected reports whether a line is the command with this name for the selected node, without further arguments.
-func (m *Model) isOnSelected(line, name string) bool {
-	c, err := (&command.Parser{View: m.Viewer.View()}).Parse(line)
+func (m *Model) isOnSelected(line command.Line, name string) bool {
+	c, err := parseWithNames(m, line)
 	if err == nil {
 		c, err = c.ResolveRoles(m.Viewer.View())
 	}
@@ -33,7 +34,7 @@ func (m *Model) isOnSelected(line, name string) bool {
 
 // crashesAtLine takes the place of a plain "crash N" while the walk shows a line of that node, and reports whether it does. The
 // further commands of a typed line follow it.
-func (m *Model) crashesAtLine(line string, further ...string) bool {
+func (m *Model) crashesAtLine(line command.Line, further ...command.Line) bool {
 	p := m.shownWalk()
 	if p == nil || m.Busy() || !m.isOnSelected(line, "crash") {
 		return false
@@ -57,7 +58,7 @@ func (m *Model) crashesAtLine(line string, further ...string) bool {
 }
 
 // crashBefore crashes a node before a line that it has run, on a new branch, and opens the walk there.
-func (m *Model) crashBefore(id view.NodeID, at *linelog.Line, further []string) {
+func (m *Model) crashBefore(id view.NodeID, at *linelog.Line, further []command.Line) {
 	lab, origin := m.Viewer.Lab(), crashOrigin{m.walk, m.tour}
 	origin.walk.line = at
 	place := linelog.ShortPlace(lab.Program().Lines, at.Site)
@@ -75,7 +76,7 @@ func (m *Model) crashBefore(id view.NodeID, at *linelog.Line, further []string) 
 		lines := m.logOf(id).Lines
 		m.openWalk(id, lines[len(lines)-1], strings.TrimSpace(m.Say(forked.Output)))
 		if len(further) > 0 {
-			m.runTyped(strings.Join(further, "; "), further)
+			m.runTyped(strings.Join(say.Each(further, func(l command.Line) string { return l.Text }), "; "), further)
 		}
 	}, session.ByKey)
 }
@@ -93,7 +94,7 @@ func (m *Model) returnToOrigin(branch string) {
 
 // restartsWithWalk takes the place of "restart N" after a crash before a line, and reports whether it does. The walk begins at main.
 // A user who has crashed the node in another view, or lets the cluster play, does not read lines.
-func (m *Model) restartsWithWalk(line string) bool {
+func (m *Model) restartsWithWalk(line command.Line) bool {
 	if !m.Viewer.RecordsLines() || m.Viewer.View().Timing.CrashedBefore[m.Viewer.Selected()] == nil || !m.isOnSelected(line, "restart") {
 		return false
 	}
@@ -102,7 +103,7 @@ func (m *Model) restartsWithWalk(line string) bool {
 	if readsLines := m.Viewer.Page() == frame.ReadyPage || last != nil && last.Line().IsFatal; !readsLines || m.Player.On() {
 		return false
 	}
-	m.Begin(line, func(out Outcome) {
+	m.begin(line, func(out Outcome) {
 		m.showOutcome(out, before, false)
 		log := m.logOf(id)
 		first := log.LineAt(log.BeginningOf(m.Viewer.Step(m.Viewer.At())))

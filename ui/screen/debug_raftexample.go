@@ -57,11 +57,11 @@ func fillLines(m *Model, node string, index uint64) []string {
 }
 
 // exampleSnapshotNode returns the node that a line asks for a snapshot, if the nodes are raftexample. Otherwise it returns 0.
-func (m *Model) exampleSnapshotNode(line string) view.NodeID {
+func (m *Model) exampleSnapshotNode(line command.Line) view.NodeID {
 	if !m.Viewer.RunsExample() {
 		return 0
 	}
-	c, err := (&command.Parser{View: m.Viewer.View()}).Parse(line)
+	c, err := parseWithNames(m, line)
 	if err != nil || !c.Spec.Does(command.TakesSnapshot) {
 		return 0
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 
+	"raftviz/cluster/command"
 	"raftviz/cluster/session"
 )
 
@@ -42,7 +43,7 @@ func raftexampleItems(m *Model) []Item {
 // offerExample starts raftexample. If that needs a download, it asks first.
 func offerExample(m *Model) {
 	needsDownload := m.raftexample.NeedsDownload
-	m.workThen(&running{line: startExampleLine}, func(ctx context.Context) (Action, error) {
+	m.workThen(&running{line: command.Line{Text: startExampleLine}}, func(ctx context.Context) (Action, error) {
 		if needsDownload(ctx) {
 			return askBeforeDownload, nil
 		}

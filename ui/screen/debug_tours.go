@@ -78,7 +78,7 @@ func (t *lineTour) start(m *Model) {
 	m.Pause()
 	hadWork := m.hasWork()
 	run := func(lines []string, then func()) {
-		m.runLines(lines, !hadWork, func(Outcome) { then() }, session.WithoutOutput, session.WithoutBreakpoints)
+		m.runLines(readLines(lines...), !hadWork, func(Outcome) { then() }, session.WithoutOutput, session.WithoutBreakpoints)
 	}
 	run(t.scene, func() {
 		first := 0

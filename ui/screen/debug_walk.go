@@ -150,11 +150,11 @@ func (m *Model) looksBack() bool {
 }
 
 // returnsBefore ends such a look before a command that changes the cluster, and then goes on with an action. It reports whether it does.
-func (m *Model) returnsBefore(line string, then Action) bool {
+func (m *Model) returnsBefore(line command.Line, then Action) bool {
 	if !m.looksBack() || m.Busy() {
 		return false
 	}
-	if spec := command.SpecOf(line); spec == nil || spec.Run == nil || spec.InRecordings() {
+	if spec := line.Spec; spec == nil || spec.Run == nil || spec.InRecordings() {
 		return false
 	}
 	m.returnToNewest(then)

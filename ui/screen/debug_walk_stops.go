@@ -88,7 +88,7 @@ func (m *Model) walkToStop() {
 	}
 	stopped := m.Status.Current()
 	_, stops := m.stopsOfStep()
-	if isCommand(stopped.Line, runBack) {
+	if m.Status.Command().Is(runBack) {
 		slices.Reverse(stops)
 	}
 	if len(stops) > 0 {
@@ -99,8 +99,8 @@ func (m *Model) walkToStop() {
 
 // stopsWithinStep takes the place of "continue" and "rewind" if the shown step has a further stop, and reports whether it has. Without
 // a walk, the user stands before the lines of a step that they have caused, and after those of any other step.
-func (m *Model) stopsWithinStep(line string) bool {
-	isForward, isBack := isCommand(line, runForward), isCommand(line, runBack)
+func (m *Model) stopsWithinStep(line command.Line) bool {
+	isForward, isBack := line.Is(runForward), line.Is(runBack)
 	if !isForward && !isBack || !m.Viewer.RecordsLines() {
 		return false
 	}
@@ -123,8 +123,6 @@ func (m *Model) stopsWithinStep(line string) bool {
 	}
 	return true
 }
-
-func isCommand(line, name string) bool { return command.SpecOf(line) == command.Find(name) }
 
 // offerWatches returns a heading and the items that watch the variables which the walk's line uses, or the selected one. The keys are
 // digits from firstKey on.
@@ -156,7 +154,7 @@ func variableWatchItems(heading string, variables []linelog.Variable) []Item {
 	for _, v := range variables {
 		name, _, _ := strings.Cut(v.Name, "[") // of the map or the slice
 		it := Item{Does: name, Line: "watch var " + name}
-		_, err := command.Parse(it.Line)
+		_, err := it.command().Command()
 		isListed := slices.ContainsFunc(items, func(other Item) bool { return other.Line == it.Line })
 		if err == nil && !isListed && !v.IsConstant {
 			items = append(items, it)

@@ -134,7 +134,7 @@ const waitTicks = 2
 // waitsInVain reports whether the rest of the run only waits for a recovery that does not come.
 func (f *exploredRun) waitsInVain(m *Model) bool {
 	now, end := m.Viewer.Step(m.Viewer.At()), m.Viewer.Step(f.end)
-	running := command.SpecOf(m.Viewer.State().Command(int(now.Command)))
+	running := m.Viewer.State().Line(int(now.Command)).Spec
 	waits := running.Does(command.RunsTicks) || f.ofProgram && end.Tick-now.Tick > waitTicks
 	if now.Command != end.Command || m.Viewer.At() == f.end || !waits {
 		return false

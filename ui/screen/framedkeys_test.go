@@ -218,18 +218,18 @@ func (u *keyUser) check(keys, line string, do func()) {
 	played := u.M.Viewer.Playing()
 	do()
 	out := u.M.engine.Last()
-	if out == before || out.Line == before.Line && out.Made() == 0 {
+	if out == before || out.Text == before.Text && out.Made() == 0 {
 		return
 	}
 	u.seen.actions++
-	if strings.HasPrefix(out.Line, "goto ") {
+	if strings.HasPrefix(out.Text, "goto ") {
 		if id := u.M.Viewer.Step(u.M.Viewer.At()).Node; id != framed || u.M.Viewer.Selected() != framed {
 			u.fail("%v had the frame, but the key shows a step of %v", framed, id)
 		}
 		return
 	}
-	if out.Line != want {
-		u.fail("the key has run %q, want %q", out.Line, want)
+	if out.Text != want {
+		u.fail("the key has run %q, want %q", out.Text, want)
 	}
 	asksLeader := slices.Contains([]string{"promote %s", "remove %s", "transfer %s"}, line)
 	if asksLeader || u.M.mode.Traits().realTime { // in a live cluster, other nodes make steps meanwhile

@@ -5,13 +5,13 @@ import (
 	"errors"
 	"time"
 
+	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/caption/subject"
 	"raftviz/ui/screen/cmdrunner"
 )
 
@@ -51,7 +51,7 @@ func (h Headless) HideKeys() { h.noKeys = true }
 
 // Do runs a command line, and shows its outcome unless there is an error.
 func (h Headless) Do(line string) error {
-	out := h.engine.Run(line)
+	out := h.engine.Run(command.Read(line))
 	if out.Err == nil {
 		h.tellAfterScript(h.showOutcome(out))
 	}
@@ -73,20 +73,20 @@ func (h Headless) RunScriptUpTo(s *script.Script, last int) error {
 	if err := h.RunScript(s); !errors.Is(err, cmdrunner.ErrStopped) {
 		return err
 	}
-	h.tellAfterScript(h.showOutcome(h.engine.Run("")))
+	h.tellAfterScript(h.showOutcome(h.engine.Run(command.Line{})))
 	return nil
 }
 
 // PlayScript is RunScript for a film that begins at step `from`. It calls show while the screen shows a step within a
 // command, and with ended set when it shows the command's outcome.
 func (h Headless) PlayScript(s *script.Script, from int, show func(ended bool)) error {
-	showsAll := func([]string) []session.Option { return nil }
+	showsAll := func([]command.Line) []session.Option { return nil }
 	return h.runLines(s, showsAll, func(out cmdrunner.Outcome, isLast bool) {
-		isTick := subject.GoesByTick(out.Line) // it is one picture, as after the key
+		isTick := out.GoesByTick() // it is one picture, as after the key
 		if !isTick {
 			h.drawSteps(out, from, func() { show(false) })
 		}
-		if shown := h.showOutcome(out); isLast || isTick || subject.GoesByReady(out.Line) {
+		if shown := h.showOutcome(out); isLast || isTick || out.GoesByReady() {
 			h.tellAfterScript(shown)
 		}
 		show(true)
@@ -136,12 +136,12 @@ func (h Headless) Drawn() *frame.Frame {
 }
 
 // runLines runs the lines of a script, and calls done with the outcome of each.
-func (h Headless) runLines(s *script.Script, options func(remaining []string) []session.Option, done func(out cmdrunner.Outcome, isLast bool)) error {
+func (h Headless) runLines(s *script.Script, options func(remaining []command.Line) []session.Option, done func(out cmdrunner.Outcome, isLast bool)) error {
 	stored := session.StoredIn(s)
 	if err := h.engine.Pin(stored); err != nil {
 		return err
 	}
-	lines := FormatLines(s.Lines)
+	lines := say.Each(s.Lines, func(l script.Line) command.Line { return l.Command.Line() })
 	for i, l := range s.Lines {
 		h.overlay = nil
 		out := h.engine.RunLine(l, options(lines[i:])...)
@@ -163,7 +163,7 @@ func (h Headless) runLines(s *script.Script, options func(remaining []string) []
 func (h Headless) showOutcome(result cmdrunner.Outcome) Outcome {
 	out := h.applyOutcome(result)
 	h.follow(out)
-	h.Status.SetEcho(out.Line)
+	h.Status.SetEcho(out.Text)
 	h.report(out, 0)
 	return out
 }
@@ -178,8 +178,8 @@ func (h Headless) drawSteps(out cmdrunner.Outcome, from int, show func()) {
 	if first >= last {
 		return
 	}
-	h.Status.Show(frame.Status{Line: out.Line})
-	h.Status.SetEcho(out.Line)
+	h.Status.Show(frame.Status{Line: out.Text})
+	h.Status.SetEcho(out.Text)
 	state := h.Viewer.State()
 	state.Upcoming = nil
 	h.Viewer.SetState(state)

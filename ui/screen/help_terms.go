@@ -84,8 +84,8 @@ func termInScript(name string) say.Sayer {
 }
 
 // explainTerm shows the explanation of a term or a name. It returns false if the line does not ask for one.
-func (s shell) explainTerm(line string) bool {
-	first, name, asks := strings.Cut(line, " ")
+func (s shell) explainTerm(line command.Line) bool {
+	first, name, asks := strings.Cut(line.Text, " ")
 	if name = strings.TrimSpace(name); !asks || !strings.EqualFold(first+" ", helpWord) || command.Find(name) != nil {
 		return false
 	}
@@ -105,8 +105,8 @@ func (s shell) explainTerm(line string) bool {
 }
 
 // refuseUnknownTerm says that the help has nothing about a name. It returns false if the command "help" knows it.
-func (s shell) refuseUnknownTerm(line, name string) bool {
-	if _, err := command.Parse(line); err == nil {
+func (s shell) refuseUnknownTerm(line command.Line, name string) bool {
+	if _, err := line.Command(); err == nil {
 		return false
 	}
 	m := s.m

@@ -30,10 +30,10 @@ import (
 // httpPorts is another type in a page, which does without the packages for the network.
 type httpPorts struct{ endpoint.Ports }
 
-// listen opens the ports for the nodes that a cluster command starts. Node 1 has the port in
+// listen opens the ports for a number of nodes. Node 1 has the port in
 // o.HTTP. The other nodes have the ports of raftexample, on the same host. If the port in o.HTTP
 // is 0, the operating system chooses all ports. listen returns nil if o.HTTP is "".
-func (o Options) listen(line string) (*httpPorts, error) {
+func (o Options) listen(nodes int) (*httpPorts, error) {
 	if o.HTTP == "" {
 		return nil, nil
 	}
@@ -48,9 +48,8 @@ func (o Options) listen(line string) (*httpPorts, error) {
 	if o.avoidsBusyPorts && !isFree(net.Listen, host, first) {
 		first = 0
 	}
-	c, _ := command.Parse(line) // lines has checked it
 	var ids []view.NodeID
-	for id := 1; id <= command.Settings(c.Args).Nodes; id++ {
+	for id := 1; id <= nodes; id++ {
 		ids = append(ids, view.NodeID(id))
 	}
 	ports, err := o.Features.Listen(host, func(id view.NodeID) int {
@@ -263,8 +262,8 @@ func (e commandError) Error() string { return string(e) }
 // fails without a step, or if its first step has a refusal. After a refusal, the outcome is also
 // returned.
 func (m *labMember) run(ctx context.Context, name string, args command.Args) (cmdrunner.Outcome, error) {
-	line := command.Command{Spec: command.Find(name), Args: args}.String()
-	if _, err := command.Parse(line); err != nil {
+	line := command.Read(command.Command{Spec: command.Find(name), Args: args}.String())
+	if _, err := line.Command(); err != nil {
 		return cmdrunner.Outcome{}, &endpoint.Invalid{Reason: "the lab runs a request as a command: " + err.Error()}
 	}
 	ctx, cancel := context.WithTimeout(ctx, clientTimeout)

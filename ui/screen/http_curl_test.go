@@ -260,7 +260,7 @@ func TestTheHomeScreenTakesTheUsualPortOnlyIfItIsFree(t *testing.T) {
 	if err := taken.Close(); err != nil {
 		t.Fatal(err)
 	}
-	ports, err := Options{HTTP: usual, Features: allFeatures, avoidsBusyPorts: true}.listen("cluster nodes=1")
+	ports, err := Options{HTTP: usual, Features: allFeatures, avoidsBusyPorts: true}.listen(1)
 	if err != nil {
 		t.Fatal(err)
 	}

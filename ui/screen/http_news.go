@@ -32,11 +32,11 @@ func (m *Model) clientRan(visible *Model, method string, out cmdrunner.Outcome) 
 		m.overlay = nil
 	}
 	m.unsaved = m.unsaved || out.Made() > 0
-	m.Status.SetEcho(out.Line) // the client has typed it
+	m.Status.SetEcho(out.Text) // the client has typed it
 	m.Status.DropNotice()
 	m.Status.Offer("")
 	if out.Err != nil && out.Made() == 0 { // the client gets the whole error
-		m.Status.Show(frame.Status{Line: out.Line, Note: status.OneLine(firstLine(m.Say(out.Err))), Error: true})
+		m.Status.Show(frame.Status{Line: out.Text, Note: status.OneLine(firstLine(m.Say(out.Err))), Error: true})
 	} else {
 		m.report(Outcome{Outcome: out}, 0)
 		m.announceRequest(method, Outcome{Outcome: out})

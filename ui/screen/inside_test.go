@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"raftviz/cluster/command"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/code/raftexample"
 	"raftviz/ui/screen/screentest"
@@ -32,7 +33,7 @@ func TestHelpKnowsTheNamesOfRaftexample(t *testing.T) {
 		s.Press("esc")
 	}
 	for id := range raftexample.All {
-		if !newShell(s.M).explainTerm(helpWord + id.Name) {
+		if !newShell(s.M).explainTerm(command.Read(helpWord + id.Name)) {
 			t.Errorf("help does not know %s", id.Name)
 		}
 	}

@@ -77,7 +77,7 @@ func startHeld(t *testing.T) (s *screen, end func()) {
 	for msg := tea.Msg(tea.WindowSizeMsg{Width: 80, Height: 24}); ; msg = <-msgs {
 		_, cmd := s.Update(msg)
 		screentest.Perform(cmd, msgs)
-		if s.M.running != nil && s.M.running.line == "held note first" {
+		if s.M.running != nil && s.M.running.line.Text == "held note first" {
 			break
 		}
 	}

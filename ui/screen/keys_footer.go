@@ -156,7 +156,7 @@ func (m *Model) appendHints(hints []frame.Hint, r rank, taken []string) []frame.
 // isInBottomLine is offered, but keeps the keys for a put and for the members. Their dialogs name the next step if raft would refuse.
 func (b *binding) isInBottomLine(m *Model) bool {
 	if b.id == keyaction.Put || b.id == keyaction.Members {
-		return b.whyNot(m) == "" && m.worksHere(b.line)
+		return b.whyNot(m) == "" && m.worksHere(b.command)
 	}
 	return b.offered(m)
 }

@@ -18,7 +18,7 @@ import (
 func (m *Model) offersKey(id keyaction.ID) bool { return m.Keys.row(id).offered(m) }
 
 func (b *binding) offered(m *Model) bool {
-	return b.whyNot(m) == "" && m.worksHere(b.line) && (b.offeredIf == nil || b.offeredIf(m))
+	return b.whyNot(m) == "" && m.worksHere(b.command) && (b.offeredIf == nil || b.offeredIf(m))
 }
 
 func canPut(m *Model) bool { return !offer.Put(m.Viewer.View()).Exists() }

@@ -14,9 +14,8 @@ import (
 // ActionsFor returns the actions with which the user gives a command: its key or its menu, and the key that selects its node
 // or message. It returns the action of the prompt for a command that has neither.
 func (m *Model) ActionsFor(c command.Command) []keyaction.ID {
-	isCommand := func(line string) bool { return command.SpecOf(line) == c.Spec }
 	hasItem := func(items []Item) bool {
-		return slices.ContainsFunc(items, func(it Item) bool { return isCommand(it.Line) })
+		return slices.ContainsFunc(items, func(it Item) bool { return it.command().Spec == c.Spec })
 	}
 	switch b := m.keyFor(c); {
 	case hasItem(memberItems(m)):
@@ -37,7 +36,7 @@ func (m *Model) ActionsFor(c command.Command) []keyaction.ID {
 func (m *Model) keyFor(c command.Command) *binding {
 	words := strings.Fields(c.String())
 	return m.Keys.binding(func(b *binding) bool {
-		if b.place != onMain || b.id == keyaction.Faults || b.id == keyaction.Until || command.SpecOf(b.line) != c.Spec {
+		if b.place != onMain || b.id == keyaction.Faults || b.id == keyaction.Until || b.command.Spec != c.Spec {
 			return false
 		}
 		takesArguments := b.do != nil && b.id != keyaction.TickAll // it repeats, or has a form

@@ -7,6 +7,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 	"raftviz/ui/frame"
 	"raftviz/ui/screen/keyaction"
@@ -60,6 +61,14 @@ type Item struct {
 	takesTyping bool
 	// IsHeading is set for the title of the items below it. It cannot be selected.
 	IsHeading bool
+}
+
+// command returns the line of the item, with the first of its endings.
+func (it Item) command() command.Line {
+	if len(it.endings) > 0 {
+		it.Line += it.endings[0]
+	}
+	return command.Read(it.Line)
 }
 
 // disabledBy returns the item with a reason against it, "" for none. An earlier reason stays.

@@ -188,7 +188,7 @@ func openNamedStops(m *Model) {
 // wayToBreakpoint names the keys that run to the breakpoint that a command has set, or that set the one that it has lacked.
 // It returns "" after other commands.
 func (m *Model) wayToBreakpoint(out Outcome) string {
-	if runsToStop := out.Line == runForward || out.Line == runBack; runsToStop && len(m.Viewer.State().Breakpoints) == 0 && !m.Viewer.Playing() {
+	if runsToStop := out.Text == runForward || out.Text == runBack; runsToStop && len(m.Viewer.State().Breakpoints) == 0 && !m.Viewer.Playing() {
 		return m.F("%s e pauses at the next election", m.Keys.Of(keyaction.Breakpoint))
 	}
 	if !out.addedBreakpoint || out.addedBranch || m.Viewer.Playing() || m.appearance.touch {

@@ -176,7 +176,7 @@ func (p *snapshotPlan) showNeed(m *Model) {
 // offersSnapshot reports whether a caption may propose the item.
 func offersSnapshot(m *Model) bool {
 	it := needSnapshotItem(m)
-	return m.offersKey(keyaction.Faults) && it.disabled == "" && m.worksHere(it.Line)
+	return m.offersKey(keyaction.Faults) && it.disabled == "" && m.worksHere(it.command())
 }
 
 // adviseAfterOwnSnapshot offers the item if the user has taken a snapshot, and no node has applied one since. It returns ""

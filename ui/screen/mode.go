@@ -13,6 +13,7 @@ import (
 	"raftviz/ui/internal/caption/story"
 	"raftviz/ui/internal/link"
 	"raftviz/ui/lessons/lessonstate"
+	"raftviz/ui/screen/cmdrunner"
 	"raftviz/ui/screen/keyaction"
 )
 
@@ -41,8 +42,8 @@ type Mode interface {
 	// Shelve is called before a Restart closes the screen. The result continues the mode on a screen with the restored
 	// branches. It must not refer to a step or a cluster.
 	Shelve() (resume Action)
-	// isWork reports whether the user has made these commands of the cluster, and so may want to save them.
-	isWork(commands []string) bool
+	// isWork reports whether the user has made the commands of the cluster, and so may want to save them.
+	isWork(s cmdrunner.State) bool
 	// welcome is called when the user sees the cluster for the first time, after the home screen.
 	welcome(m *Model)
 }
@@ -222,7 +223,7 @@ func (labMode) WayBack(m *Model) Action { return when(m.Viewer.Past(), lookAtNew
 
 func (labMode) WhyFixed(*Model) string { return "" }
 
-func (labMode) isWork([]string) bool { return true }
+func (labMode) isWork(cmdrunner.State) bool { return true }
 
 func (labMode) Words() []PromptWord { return nil }
 

@@ -69,7 +69,7 @@ func (l *liveMode) Show(m *Model, f *frame.Frame) {
 
 func (l *liveMode) Describe(m *Model, out Outcome, s *frame.Status) {
 	switch back := out.Moved && m.Viewer.Past(); {
-	case out.Line == toNewest:
+	case out.Text == toNewest:
 		*s = frame.Status{Note: m.T("the screen follows the newest step")}
 	case back && out.State.Paused:
 		s.Note = m.F("%s plays the recorded steps; the cluster is paused", m.Keys.Of(keyaction.Play))

@@ -19,6 +19,7 @@ import (
 	"raftviz/ui/internal/caption/subject"
 	"raftviz/ui/internal/pane/offer"
 	"raftviz/ui/internal/views/faultrow"
+	"raftviz/ui/screen/cmdrunner"
 	"raftviz/ui/screen/keyaction"
 	"raftviz/ui/screen/player"
 )
@@ -177,15 +178,18 @@ func (n *narrator) Beginning(m *Model) int {
 }
 
 // isWork reports whether there are other commands than the script of an example and the steps of the player.
-func (n *narrator) isWork(commands []string) bool {
-	return n.example == nil || slices.ContainsFunc(commands, func(line string) bool {
-		return !slices.Contains(n.script, line) && !isOfPlayer(line)
-	})
+func (n *narrator) isWork(s cmdrunner.State) bool {
+	for i, text := range s.Commands {
+		if n.example == nil || !slices.Contains(n.script, text) && !isOfPlayer(s.Line(i+1)) {
+			return true
+		}
+	}
+	return n.example == nil
 }
 
 // isOfPlayer reports whether a line only lets the cluster go on, as the keys of the player do.
-func isOfPlayer(line string) bool {
-	return command.SpecOf(line).Does(command.RunsSteps, command.RunsToReady) || subject.GoesByTick(line)
+func isOfPlayer(line command.Line) bool {
+	return line.Spec.Does(command.RunsSteps, command.RunsToReady) || line.GoesByTick()
 }
 
 // narrates reports whether the status row tells the story of the cluster.
@@ -348,9 +352,9 @@ func showsRequest(m *Model) bool {
 
 // hasStepped reports whether the last command has gone by a step or by a Ready.
 func hasStepped(m *Model) bool {
-	line := m.Status.Current().Line
-	ranOneStep := m.Viewer.Situation().WentByStep(m.arrival()) && command.SpecOf(line).OnlyRunsSchedule()
-	return line == m.nextStep(1) || subject.GoesByReady(line) || ranOneStep
+	line := m.Status.Command()
+	ranOneStep := m.Viewer.Situation().WentByStep(m.arrival()) && line.Spec.OnlyRunsSchedule()
+	return line.Text == m.nextStep(1) || line.GoesByReady() || ranOneStep
 }
 
 // hasFault reports whether a node waits for its restart, or a link for its repair.
@@ -422,7 +426,7 @@ func afterFirstPut(m *Model) string {
 		return m.F("Press %s to change the members, or %s.", m.Keys.Of(keyaction.Members), nameExperiment(m))
 	case !m.hasHappened(moment.Configured):
 		return m.F("Press %s to add or remove a member.", m.Keys.Of(keyaction.Members))
-	case !m.worksHere(m.Keys.row(keyaction.Snapshot).line):
+	case !m.worksHere(m.Keys.row(keyaction.Snapshot).command):
 	case !m.hasHappened(moment.Snapshotted) && m.mustSelect(m.Viewer.View().Leader()):
 		return m.F("For a snapshot on the leader, select %v with %s and press %s.", m.Viewer.View().Leader(), m.Keys.Of(keyaction.NextNode), m.Keys.Of(keyaction.Snapshot))
 	case !m.hasHappened(moment.Snapshotted) && m.offersKey(keyaction.Snapshot):

@@ -14,6 +14,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"raftviz/cluster/command"
 	"raftviz/ui/screen/screentest"
 )
 
@@ -173,8 +174,8 @@ func BenchmarkKeyToFrame(b *testing.B) {
 func BenchmarkBackInTheDiskView(b *testing.B) {
 	s := open(b, 200, 60, "cluster seed=1", "until leader != 0", "settle")
 	for i := 0; s.M.engine.Snapshot().Lab.Len() < 100_000; i++ {
-		s.M.engine.Run(fmt.Sprintf("put key%d value", i%40))
-		s.M.engine.Run("settle")
+		s.M.engine.Run(command.Read(fmt.Sprintf("put key%d value", i%40)))
+		s.M.engine.Run(command.Read("settle"))
 	}
 	s.Do("put x 1")
 	s.Press("alt+1", "7")

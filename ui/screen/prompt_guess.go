@@ -40,11 +40,11 @@ var guessedForKeys = map[keyaction.ID]string{
 }
 
 // answerGuess names the key, the word or the setting that a line means. It reports false if the line is the session's to answer.
-func (s shell) answerGuess(line string) bool {
-	if command.SpecOf(line) != nil || strings.HasPrefix(line, "#") {
+func (s shell) answerGuess(typed command.Line) bool {
+	m, line := s.m, typed.Text
+	if typed.Spec != nil || strings.HasPrefix(line, "#") {
 		return false
 	}
-	m := s.m
 	name, _, _ := strings.Cut(line, " ")
 	words, commands, key := s.meantWords(name), command.Meant(line), m.meantKey(line)
 	var hint string

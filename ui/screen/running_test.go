@@ -109,7 +109,7 @@ func TestAnUpdateWaitsForTheEndOfAQuickCommand(t *testing.T) {
 // The tests of slow commands rely on this, when they set maxWait to 0.
 func TestAnUpdateWithoutTimeLeftTakesNoOutcome(t *testing.T) {
 	ended := make(chan cmdrunner.Outcome, 1)
-	ended <- cmdrunner.Outcome{Line: "tick all"}
+	ended <- cmdrunner.Outcome{Text: "tick all"}
 	r := runner{deadline: time.Now()}
 	for range 100 { // a select chooses at random
 		if _, ok := r.awaitOutcome(ended); ok {
@@ -117,8 +117,8 @@ func TestAnUpdateWithoutTimeLeftTakesNoOutcome(t *testing.T) {
 		}
 	}
 	r.deadline = time.Now().Add(screentest.WaitLimit)
-	if out, ok := r.awaitOutcome(ended); !ok || out.Line != "tick all" {
-		t.Errorf("a later update gets %q, %v; want the outcome", out.Line, ok)
+	if out, ok := r.awaitOutcome(ended); !ok || out.Text != "tick all" {
+		t.Errorf("a later update gets %q, %v; want the outcome", out.Text, ok)
 	}
 }
 

@@ -184,7 +184,7 @@ func togglePin(m *Model) {
 	if !m.Viewer.Playing() {
 		m.Viewer.SelectActingNode()
 	}
-	if m.Status.Current().Explains && subject.GoesByReady(m.Status.Current().Line) {
+	if m.Status.Current().Explains && m.Status.Command().GoesByReady() {
 		m.tell(m.Viewer.At())
 		return
 	}

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"raftviz/cluster/command"
 	"raftviz/cluster/view"
 	"raftviz/ui/screen/screentest"
 )
@@ -166,7 +167,7 @@ func TestTheFrameOfALiveClusterStaysAfterAPut(t *testing.T) {
 func TestThePauseOfALiveClusterMovesTheFrameToTheNodeThatHasActed(t *testing.T) {
 	for name, pause := range map[string]func(*screen){
 		"by the user": func(s *screen) { s.Press("P") },
-		"by a client": func(s *screen) { s.M.engine.Run("pause"); s.passTime() },
+		"by a client": func(s *screen) { s.M.engine.Run(command.Read("pause")); s.passTime() },
 	} {
 		s := openLive(t)
 		s.Do("crash 1", "put x 1")
@@ -236,7 +237,7 @@ func TestAClientMovesTheFrameUnlessItsNodeIsChosenOrHasAMenuOpen(t *testing.T) {
 		s := ledByN1(t, "")
 		s.Do("tick 2")
 		s.Press(strings.Fields(keys)...)
-		s.Send(func() { s.M.clientRan(s.M, "PUT", s.M.engine.Run("put x 1")) })
+		s.Send(func() { s.M.clientRan(s.M, "PUT", s.M.engine.Run(command.Read("put x 1"))) })
 		if keys == "alt+2" { // the box shows the request
 			s.frames(want, 1)
 		} else {

@@ -18,7 +18,7 @@ import (
 // This file shows the caption of the subject in the status row. The modes add their story, and advice about keys.
 
 func (m *Model) arrival() subject.Arrival {
-	return subject.Arrival{Line: m.Status.Current().Line, ByKey: m.Status.Current().Line != "" && m.Status.Echo() == "", StoodStill: m.stoodStill, From: m.cameFrom}
+	return subject.Arrival{Line: m.Status.Command(), ByKey: m.Status.Current().Line != "" && m.Status.Echo() == "", StoodStill: m.stoodStill, From: m.cameFrom}
 }
 
 // caption returns the caption of the subject. v has what the mode adds.

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/command"
 	"raftviz/cluster/script"
 	"raftviz/ui/grid"
 	"raftviz/ui/screen/screentest"
@@ -159,7 +160,7 @@ func TestTheKeyForTheNextReadyMovesTheClockOfASingleNode(t *testing.T) {
 
 func TestAPutWaitsForTheKeysBeforeIt(t *testing.T) {
 	s := openNarrated(t, electedScript)
-	s.M.running = &running{line: "next"}
+	s.M.running = &running{line: command.Read("next")}
 	for _, k := range screentest.KeyPresses("p", "enter", "enter") {
 		s.M.Update(k)
 	}

@@ -64,7 +64,7 @@ func undo(m *Model) {
 		if out.Err != nil {
 			return
 		}
-		m.Status.Show(frame.Status{Line: out.Line, Note: m.Status.Join(strings.TrimSpace(m.Say(out.Output)), m.F("%s runs it again", m.Keys.Of(keyaction.Redo)))})
+		m.Status.Show(frame.Status{Line: out.Text, Note: m.Status.Join(strings.TrimSpace(m.Say(out.Output)), m.F("%s runs it again", m.Keys.Of(keyaction.Redo)))})
 		m.returnToOrigin(branch)
 	})
 }
@@ -98,7 +98,7 @@ func lookAtConflict(m *Model) {
 		}
 		m.Status.SetNote(m.Say(v))
 		if m.cutsStatus() {
-			m.OpenText(out.Line, m.Status.Current().Note)
+			m.OpenText(out.Text, m.Status.Current().Note)
 		}
 	})
 }

@@ -9,6 +9,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"raftviz/cluster/command"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
@@ -61,7 +62,7 @@ func TestEachPressGoesOneReadyOn(t *testing.T) {
 		want, moving, busy := beforeSend(t), beforeSend(t), beforeSend(t)
 		want.Do(line)
 		moving.M.Update(screentest.Runes(keys))
-		busy.M.running = &running{line: "next"}
+		busy.M.running = &running{line: command.Read("next")}
 		busy.M.Update(screentest.Runes(keys))
 		busy.Send(func() { busy.M.running = nil })
 		if moving.M.Viewer.At() != want.M.Viewer.At() || busy.M.Viewer.At() != want.M.Viewer.At() {

@@ -116,8 +116,8 @@ func TogglePlay(m *Model) {
 
 // pausesPlayer lets a typed "pause" stop the player of a lab, and reports whether it has. "resume" does not start the player,
 // because a pasted script must make the steps that it makes in a file.
-func pausesPlayer(m *Model, line string) bool {
-	if !m.Player.On() || m.mode.Traits().realTime || command.SpecOf(line) != command.Find("pause") {
+func pausesPlayer(m *Model, line command.Line) bool {
+	if !m.Player.On() || m.mode.Traits().realTime || !line.Is("pause") {
 		return false
 	}
 	m.Perform(keyaction.Play)

@@ -9,7 +9,6 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/caption/subject"
 	"raftviz/ui/internal/caption/ticksummary"
 	"raftviz/ui/screen/keyaction"
 )
@@ -50,7 +49,7 @@ func goToTick(m *Model, number int) { look(fmt.Sprintf("goto tick %d", number))(
 func (m *Model) endsWithLastNode(out Outcome) bool {
 	_, isViolation := errors.AsType[*cluster.Violated](out.Err)
 	isAnyUp := slices.ContainsFunc(m.Viewer.View().Nodes, func(n *view.Node) bool { return !n.Down() })
-	return subject.GoesByTick(out.Line) && out.Made() > 0 && !isAnyUp && !isViolation && m.problemOf(out) == ""
+	return out.GoesByTick() && out.Made() > 0 && !isAnyUp && !isViolation && m.problemOf(out) == ""
 }
 
 func (m *Model) sayLastNodeStopped() string {
@@ -154,7 +153,7 @@ func (m *Model) noteStepSize(out Outcome) {
 	switch {
 	case out.isBreak() && (isInReady || leadsToReady): // the timers would hide it
 		m.Viewer.ShowTicks(false)
-	case subject.GoesByTick(out.Line) && (out.Err == nil || out.stepped):
+	case out.GoesByTick() && (out.Err == nil || out.stepped):
 		m.Viewer.ShowTicks(true)
 	case out.Spec.Does(command.RunsToReady, command.GoesBackToReady, command.RunsSteps, command.GoesForward, command.GoesBack,
 		command.RunsStages, command.RunsReady, command.SetsLoop, command.TracesStep, command.Explores):
@@ -167,7 +166,7 @@ func (m *Model) noteStepSize(out Outcome) {
 func (m *Model) uncoverWaitingReady(out Outcome) {
 	step := m.Viewer.Step(m.Viewer.At())
 	isRequest := step.Kind == view.KindRequest || step.Kind == view.KindMember
-	isSingleTick := out.Spec.Does(command.TicksNodes) && !(subject.Arrival{Line: out.Line}).TickedAll()
+	isSingleTick := out.Spec.Does(command.TicksNodes) && !out.TicksAll()
 	if !m.Viewer.ShowsTickBox() || m.hasLesson() || out.Made() == 0 {
 		return
 	}

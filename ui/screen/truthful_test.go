@@ -12,6 +12,7 @@ import (
 	raft37 "go.etcd.io/raft/v3"
 	raftpb37 "go.etcd.io/raft/v3/raftpb"
 
+	"raftviz/cluster/command"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 )
@@ -66,7 +67,7 @@ func TestHelpKnowsTheConfigAndTheTypesOfBothVersions(t *testing.T) {
 	}
 	s := open(t, 80, 24)
 	for _, name := range append(names, "Config", "raftpb.EntryNormal") {
-		if !newShell(s.M).explainTerm(helpWord + name) {
+		if !newShell(s.M).explainTerm(command.Read(helpWord + name)) {
 			t.Errorf("help does not know %s", name)
 		}
 	}

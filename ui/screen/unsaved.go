@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"raftviz/cluster/command"
 	"raftviz/cluster/session"
 )
 
@@ -34,11 +35,11 @@ func (m *Model) hasWork() bool {
 }
 
 // hasWorked reports whether a line that has just made steps is work. Watching a lesson's cluster is none.
-func (m *Model) hasWorked(line string) bool {
+func (m *Model) hasWorked(line command.Line) bool {
 	if m.hasLesson() {
 		return !m.Viewer.State().Branch.ByLesson && !isOfPlayer(line)
 	}
-	return m.mode.isWork(m.Viewer.State().Commands)
+	return m.mode.isWork(m.Viewer.State())
 }
 
 // lacksOwn reports whether a branch is the user's own, and has steps that no file has.
@@ -90,7 +91,7 @@ func (m *Model) lacksMoves(b session.Branch) bool {
 }
 
 // noteMoveAfterGoal notes whether a line that has just made steps goes on from a solved task. The progress keeps only that it is solved.
-func (m *Model) noteMoveAfterGoal(line string) {
+func (m *Model) noteMoveAfterGoal(line command.Line) {
 	if w := m.mode.Lesson(); w != nil && w.IsAttempt(m.Viewer.State().Branch) {
 		m.hasMovedAfterGoal = w.Attempt.Reached && (m.hasMovedAfterGoal || !isOfPlayer(line))
 	}

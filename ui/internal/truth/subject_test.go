@@ -3,6 +3,7 @@ package truth
 import (
 	"fmt"
 
+	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/internal/caption/subject"
@@ -29,13 +30,13 @@ func speakCaptions(m *moment) {
 	}
 	for _, line := range lines {
 		m.listen(topic{asked: fmt.Sprintf("the caption after %q", line), id: id}, func() {
-			in.Subject().Caption(subject.Voice{Arrival: subject.Arrival{Line: line}, UnpinKey: "0"})
+			in.Subject().Caption(subject.Voice{Arrival: subject.Arrival{Line: command.Read(line)}, UnpinKey: "0"})
 		})
 	}
 	for _, distance := range []int{3, 12, 90} {
 		from := max(m.at-distance, 0)
 		m.listen(topic{asked: fmt.Sprint("the way from step ", from), id: id, more: from}, func() {
-			in.Subject().Caption(subject.Voice{Arrival: subject.Arrival{Line: "next", ByKey: true, From: from}, UnpinKey: "0"})
+			in.Subject().Caption(subject.Voice{Arrival: subject.Arrival{Line: command.Read("next"), ByKey: true, From: from}, UnpinKey: "0"})
 			say.English(in.Passed(from))
 		})
 	}

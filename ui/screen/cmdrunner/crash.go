@@ -142,7 +142,7 @@ func (e *Engine) SavedBranch(name string) (text string, err error) {
 	}
 	defer e.using.Unlock()
 	if name != "" {
-		if err := e.do("branch " + name).Err; err != nil {
+		if err := e.do(command.Line{Text: "branch " + name}).Err; err != nil {
 			return "", err
 		}
 	}

@@ -4,12 +4,14 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"raftviz/cluster/command"
 )
 
 // The file of a crash report has the steps that the running command has made up to then.
 func TestACrashReportStopsTheRunningCommand(t *testing.T) {
 	e := started(t)
-	go e.Run("run 100000")
+	go e.Run(command.Read("run 100000"))
 	for deadline := time.Now().Add(20 * time.Second); e.line.Load() == nil || e.RunningLab() == nil; time.Sleep(time.Millisecond) {
 		if time.Now().After(deadline) {
 			t.Fatal("the command has not made a step")

@@ -119,7 +119,7 @@ func (e *Engine) SetReplay(r *Replay) { e.replay.Store(r) }
 func (e *Engine) UsesFiles() bool { return e.driver.UsesFiles() }
 
 // Run runs one command line, and returns when it has ended.
-func (e *Engine) Run(line string, options ...session.Option) Outcome {
+func (e *Engine) Run(line command.Line, options ...session.Option) Outcome {
 	e.using.Lock()
 	defer e.using.Unlock()
 	return e.do(line, options...)
@@ -136,21 +136,21 @@ func (e *Engine) lock(ctx context.Context) error {
 }
 
 // do runs one command line while the driver is locked.
-func (e *Engine) do(line string, options ...session.Option) Outcome {
+func (e *Engine) do(line command.Line, options ...session.Option) Outcome {
 	e.passHeader(line)
-	return e.work(line, func() (say.Sayer, error) { return e.driver.Do(line, options...) })
+	return e.work(line, func() (say.Sayer, error) { return e.driver.Do(line.Text, options...) })
 }
 
 // work is do for a function that uses the driver. line stands for it in the outcome.
-func (e *Engine) work(line string, use func() (say.Sayer, error)) Outcome {
+func (e *Engine) work(line command.Line, use func() (say.Sayer, error)) Outcome {
 	e.stop.Store(false)
 	e.runningLab.Store(nil)
 	e.replay.Store(nil)
 	e.first = -1
-	e.line.Store(&line)
+	e.line.Store(&line.Text)
 	output, err := e.drive(use)
 	out := e.outcome()
-	out.Line, out.Spec = line, command.SpecOf(line)
+	out.Line = line
 	out.Output, out.Err, out.First = output, err, e.first
 	if e.first < 0 || out.Lab != e.runningLab.Load() {
 		out.First = out.Steps // it made no steps, or another branch had them already
@@ -264,7 +264,7 @@ func (e *Engine) Close() error {
 
 // RunAtNewest runs a command line. If the screen shows an older step, it returns an error instead,
 // because the command would start a branch. It returns ErrBusy if ctx ends before the command can start.
-func (e *Engine) RunAtNewest(ctx context.Context, line string) (Outcome, error) {
+func (e *Engine) RunAtNewest(ctx context.Context, line command.Line) (Outcome, error) {
 	if e.lock(ctx) != nil {
 		return Outcome{}, ErrBusy
 	}

@@ -12,9 +12,7 @@ import (
 
 // Outcome is the result of a command.
 type Outcome struct {
-	Line string
-	// Spec is the command of the Line, nil for none.
-	Spec   *command.Spec
+	command.Line
 	Output say.Sayer
 	Err    error
 	// Lab has the steps 0..Steps-1. The command has made those from First on. Lab is nil if the
@@ -74,3 +72,6 @@ func ChosenSettings(lab *cluster.Lab, all setting.Settings) setting.Settings {
 	chosen.Nodes, chosen.Seed, chosen.Delay, chosen.Names = all.Nodes, all.Seed, all.Delay, all.Names
 	return chosen
 }
+
+// Line is Command as a line that was read.
+func (s State) Line(i int) command.Line { return command.Read(s.Command(i)) }

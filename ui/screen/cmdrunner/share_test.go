@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"raftviz/cluster/command"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
 	"raftviz/ui/screen/heapguard"
@@ -18,7 +19,7 @@ func guestEngine(t *testing.T, g *heapguard.Guard, script string) *Engine {
 	e.Share(NewTurns(1), g.NewAccount(func() {}))
 	t.Cleanup(func() { e.Close() })
 	for _, line := range labtest.Lines(script) {
-		if out := e.Run(line); out.Err != nil {
+		if out := e.Run(command.Read(line)); out.Err != nil {
 			t.Fatal(line, out.Err)
 		}
 	}
@@ -35,7 +36,7 @@ func TestTheGuardMeasuresAndStopsARunningCommand(t *testing.T) {
 			time.Sleep(time.Millisecond)
 		}
 	})
-	if out := e.Run("run 100"); !errors.Is(out.Err, ErrStopped) || out.Made() != 2 {
+	if out := e.Run(command.Read("run 100")); !errors.Is(out.Err, ErrStopped) || out.Made() != 2 {
 		t.Errorf("the command ends after %d steps with %v", out.Made(), out.Err)
 	}
 }
@@ -44,10 +45,10 @@ func TestOnlyACommandThatHasChangedNothingIsCancelled(t *testing.T) {
 	for line, want := range map[string]error{"seeds 2": errNoMemory, "fork": errNoMemory, "can leader == 2": errNoMemory, "run 3": nil} {
 		e := guestEngine(t, heapguard.New(), "run 3")
 		e.yield = sync.OnceFunc(func() { e.share.CancelSearch() })
-		if out := e.Run(line); !errors.Is(out.Err, want) || len(out.State.Branches) != 1 {
+		if out := e.Run(command.Read(line)); !errors.Is(out.Err, want) || len(out.State.Branches) != 1 {
 			t.Errorf("%s gives %v, and the branches %v", line, out.Err, out.State.Branches)
 		}
-		if out := e.Run("fork"); out.Err != nil {
+		if out := e.Run(command.Read("fork")); out.Err != nil {
 			t.Errorf("after %s, a replay gives %v", line, out.Err)
 		}
 	}
@@ -58,8 +59,8 @@ const largeRun = "settle; campaign 1; settle; crash 1; fill 40000; fill 40000; f
 func TestADeletedBranchCountsWhileTheScreenKeepsIt(t *testing.T) {
 	e := guestEngine(t, heapguard.New(), largeRun+"; settle")
 	shown := e.Last().Lab
-	e.Run("cluster")
-	e.Run("delete-branch main")
+	e.Run(command.Read("cluster"))
+	e.Run(command.Read("delete-branch main"))
 	with := e.share.Measure(time.Time{}).Bytes
 	runtime.KeepAlive(shown)
 	runtime.GC()

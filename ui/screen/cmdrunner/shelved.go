@@ -1,6 +1,7 @@
 package cmdrunner
 
 import (
+	"raftviz/cluster/command"
 	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
@@ -65,7 +66,7 @@ func (e *Engine) dropDriver() {
 func (e *Engine) Restore(s *Shelved) (leftOut []*say.Text, out Outcome) {
 	e.using.Lock()
 	defer e.using.Unlock()
-	out = e.work("recover", func() (_ say.Sayer, err error) {
+	out = e.work(command.Line{Text: "recover"}, func() (_ say.Sayer, err error) {
 		s.roomBytes = e.share.account.MeasureRoom()
 		if s.maxBytes > 0 {
 			s.roomBytes = min(s.roomBytes, s.maxBytes)

@@ -27,7 +27,7 @@ func (e *Engine) RestoreBreakpoints(saved *script.Script, last *Outcome) *say.Te
 func (e *Engine) RunLine(l script.Line, options ...session.Option) Outcome {
 	e.using.Lock()
 	defer e.using.Unlock()
-	return e.work(l.Command.String(), func() (say.Sayer, error) {
+	return e.work(l.Command.Line(), func() (say.Sayer, error) {
 		return e.driver.(*session.Session).Run(l.Command, options...)
 	})
 }

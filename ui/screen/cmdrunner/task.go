@@ -12,7 +12,7 @@ import (
 func (e *Engine) BeginTask(t *grade.Task) Outcome {
 	e.using.Lock()
 	defer e.using.Unlock()
-	return e.work("fork", func() (_ say.Sayer, err error) {
+	return e.work(command.Line{Text: "fork", Spec: command.Find("fork")}, func() (_ say.Sayer, err error) {
 		e.task = t
 		e.attempt, err = t.Begin(e.driver.(*session.Session))
 		return nil, err
@@ -23,7 +23,7 @@ func (e *Engine) BeginTask(t *grade.Task) Outcome {
 func (e *Engine) NextMove() (move string, out Outcome) {
 	e.using.Lock()
 	defer e.using.Unlock()
-	out = e.work("can", func() (_ say.Sayer, err error) {
+	out = e.work(command.Line{Text: "can", Spec: command.Find("can")}, func() (_ say.Sayer, err error) {
 		move, err = e.attempt.NextMove()
 		return nil, err
 	})
@@ -35,9 +35,9 @@ func (e *Engine) NextMove() (move string, out Outcome) {
 func (e *Engine) SetHeader(h *grade.Header) { e.header.Store(h) }
 
 // passHeader gives the header to the session if a line saves it.
-func (e *Engine) passHeader(line string) {
+func (e *Engine) passHeader(line command.Line) {
 	on, isSession := e.driver.(*session.Session)
-	if !isSession || e.header.Load() == nil || !command.SpecOf(line).Does(command.Saves) {
+	if !isSession || e.header.Load() == nil || !line.Spec.Does(command.Saves) {
 		return
 	}
 	h := *e.header.Load()

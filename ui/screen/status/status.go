@@ -1,5 +1,5 @@
 // Package status has the status row of a screen: the last command, a note about it, and the texts that cover it for a
-// while. It calls only the language. The screen decides what the row says.
+// while. It calls only the language and the parser. The screen decides what the row says.
 package status
 
 import (
@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"raftviz/cluster/command"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/caption/subject"
@@ -18,6 +19,8 @@ type Row struct {
 	language *lang.Language
 	status   frame.Status
 	caption  Caption
+	// command is the last line that Command has read.
+	command command.Line
 	// echo is the last command if the screen shows it, else "". The command of a key is not shown.
 	echo string
 	// held is a result that stays while the player runs further commands. notice is a text about the terminal.
@@ -50,6 +53,14 @@ func New(in *lang.Language) Row { return Row{language: in} }
 
 // Current returns the last command and its note.
 func (s *Row) Current() frame.Status { return s.status }
+
+// Command returns the line of the last command.
+func (s *Row) Command() command.Line {
+	if s.command.Text != s.status.Line {
+		s.command = command.Read(s.status.Line)
+	}
+	return s.command
+}
 
 // Show replaces the command and its note.
 func (s *Row) Show(status frame.Status) { s.status = status }

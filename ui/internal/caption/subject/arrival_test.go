@@ -2,6 +2,8 @@ package subject
 
 import (
 	"testing"
+
+	"raftviz/cluster/command"
 )
 
 func TestOnlyACommandAboutOneStepGoesByStep(t *testing.T) {
@@ -10,7 +12,7 @@ func TestOnlyACommandAboutOneStepGoesByStep(t *testing.T) {
 		"step": true, "back": true, "put x 1": true,
 		"": false, "next": false, "prev": false, "settle": false, "run 1": false, "until leader == 1": false, "expect leader == 1": false,
 	} {
-		if got := (Steps{}).WentByStep(Arrival{Line: line}); got != want || (Steps{Plays: true}).WentByStep(Arrival{Line: line}) {
+		if got := (Steps{}).WentByStep(Arrival{Line: command.Read(line)}); got != want || (Steps{Plays: true}).WentByStep(Arrival{Line: command.Read(line)}) {
 			t.Errorf("%q: got %t", line, got)
 		}
 	}

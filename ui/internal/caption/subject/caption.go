@@ -90,7 +90,7 @@ func (t teller) withEvent(c Caption) Caption {
 // caption is Subject.Caption without the way to the step.
 func (t teller) caption() Caption {
 	s, v := t.about, t.Voice
-	if command.SpecOf(v.Line).Does(command.TicksNodes) && !s.in.Plays {
+	if v.Line.Spec.Does(command.TicksNodes) && !s.in.Plays {
 		return t.onlyTimers()
 	}
 	if s.in.isAboutTick() {

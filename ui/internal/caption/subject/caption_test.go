@@ -7,6 +7,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
+	"raftviz/cluster/command"
 	"raftviz/cluster/labtest"
 	"raftviz/ui/lang"
 )
@@ -30,9 +31,9 @@ func TestTheCaptionAnswersTheLastCommand(t *testing.T) {
 }
 
 // voiceOf returns the voice after a command, with the parts that some words name.
-func voiceOf(command, words string) Voice {
+func voiceOf(typed, words string) Voice {
 	has := func(word string) bool { return slices.Contains(strings.Fields(words), word) }
-	v := Voice{Language: lang.English, Arrival: Arrival{Line: command, ByKey: has("key"), StoodStill: has("still")}, UnpinKey: "P", Narrates: has("narrates")}
+	v := Voice{Language: lang.English, Arrival: Arrival{Line: command.Read(typed), ByKey: has("key"), StoodStill: has("still")}, UnpinKey: "P", Narrates: has("narrates")}
 	for word, text := range map[string]*string{"story": &v.Story, "news": &v.News, "example": &v.Example} {
 		if has(word) {
 			*text = "<" + word + ">"

@@ -55,7 +55,7 @@ func (t teller) memberNews() []*say.Text {
 	case in.Plays || in.Recorded || to <= in.Oldest:
 	case in.isAboutTick():
 		return membernews.InSteps(in.Kept.Step, in.Oldest, max(in.Tick.Before.Step, in.Oldest, in.At-maxMemberSteps), in.At)
-	case GoesByReady(t.Line):
+	case t.Line.GoesByReady():
 		return membernews.SinceReady(in.Kept.Step, in.Oldest, in.previousTake(to), to)
 	case in.WentByStep(t.Arrival), t.Narrates && in.Kept.Step(to).Kind == view.KindControl:
 		return membernews.SinceReady(in.Kept.Step, in.Oldest, to-1, to)

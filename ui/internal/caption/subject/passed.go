@@ -1,19 +1,13 @@
 package subject
 
-import (
-	"raftviz/cluster/command"
-	"raftviz/cluster/say"
-)
+import "raftviz/cluster/say"
 
 // This file says how many ticks and Readies a key has passed.
-
-// RunsOn reports whether a command goes to a Ready, or runs until nothing is pending.
-func RunsOn(line string) bool { return GoesByReady(line) || command.SpecOf(line).Does(command.Settles) }
 
 // passed returns the sentence about the way of a key that runs until something happens.
 func (t teller) passed() string {
 	in := t.about.in
-	if hasGoneBack := t.From > in.At; !t.ByKey || !RunsOn(t.Line) || in.Plays || hasGoneBack {
+	if hasGoneBack := t.From > in.At; !t.ByKey || !t.Line.RunsOn() || in.Plays || hasGoneBack {
 		return ""
 	}
 	return t.Say(in.Way(t.From))

@@ -59,7 +59,7 @@ func (t teller) unusual(told string) *say.Text {
 	in, from := t.about.in, t.beginOfReasons()
 	if in.isAboutTick() {
 		from = in.Tick.Before.Step
-	} else if GoesByReady(t.Line) {
+	} else if t.Line.GoesByReady() {
 		from = in.previousTake(in.ownStep().Step)
 	}
 	return t.causes().Unusual(from, func(s *view.Step) bool {
@@ -93,13 +93,13 @@ func (t teller) reasonsOfReady() (reasons []readycause.Reason) {
 	if in.WentByStep(t.Arrival) {
 		reasons = t.causes().Reasons(in.ownStep().Step - 1)
 	}
-	hasSeenCall := command.SpecOf(t.Line).Does(command.RunsSteps, command.GoesForward) // the step of the call had the reason
+	hasSeenCall := t.Line.Spec.Does(command.RunsSteps, command.GoesForward) // the step of the call had the reason
 	if in.ownStep().Node != t.about.Node || hasSeenCall {
 		return reasons
 	}
 	take := t.about.Ready[0].Step
 	reasons = append(reasons, t.causes().ReasonsOfReady(take)...)
-	if GoesByReady(t.Line) {
+	if t.Line.GoesByReady() {
 		reasons = append(reasons, t.causes().Reports(in.previousTake(take))...)
 	}
 	return reasons

@@ -32,7 +32,7 @@ const MaxReadValue = 140
 // changed it, and while the cluster plays, because nobody could read each one.
 func (t teller) ready() string {
 	in, steps, s := t.about.in, t.about.Ready, t.about.in.ownStep()
-	isWanted := GoesByReady(t.Line) || t.Narrates && t.Example == ""
+	isWanted := t.Line.GoesByReady() || t.Narrates && t.Example == ""
 	switch {
 	case !isWanted || in.Plays || !s.Kind.IsWork() || s.Message != nil:
 		return ""
@@ -41,7 +41,7 @@ func (t teller) ready() string {
 	case s.Node != t.about.Node || len(steps) == 0 || t.about.KeepsReady:
 		return ""
 	}
-	if takesHeartbeats := s.Kind == view.KindTake && s.NewReady() == nil; takesHeartbeats && GoesByReady(t.Line) {
+	if takesHeartbeats := s.Kind == view.KindTake && s.NewReady() == nil; takesHeartbeats && t.Line.GoesByReady() {
 		return t.sayStep(s)
 	}
 	take := steps[0].Step
@@ -74,7 +74,7 @@ func (t teller) step() string {
 	in := t.about.in
 	switch s := in.ownStep(); {
 	case !in.WentByStep(t.Arrival) || in.At == 0: // step 0 starts all nodes
-	case t.TickedAll():
+	case t.Line.TicksAll():
 		return t.T("Each node that is up has ticked.")
 	case !in.IsOfOther(s) || in.stays():
 		return Sentences(t.sayStep(s), t.pin())
@@ -115,7 +115,7 @@ func (t teller) sayStep(s *view.Step) string {
 
 // endOfRead says how a read has ended in the steps that "next" has passed since the previous Ready.
 func (t teller) endOfRead() string {
-	if !GoesByReady(t.Line) {
+	if !t.Line.GoesByReady() {
 		return ""
 	}
 	in := t.about.in
@@ -149,7 +149,7 @@ func (t teller) idle() string {
 func (t teller) changedStory() bool {
 	in := t.about.in
 	before, now := max(in.At-1, in.Oldest), in.Kept.Step(in.At)
-	if spec := command.SpecOf(t.Line); !spec.OfSession() && !spec.Does(command.RunsSteps) {
+	if spec := t.Line.Spec; !spec.OfSession() && !spec.Does(command.RunsSteps) {
 		for before > in.Oldest && in.Kept.Step(before).Command == now.Command {
 			before--
 		}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -13,19 +12,6 @@ import (
 )
 
 // This file has the captions of whole ticks, and of the commands that only move timers.
-
-// GoesByTick reports whether a command ends with a whole tick: "goto tick N", or "run TICKS settled".
-func GoesByTick(line string) bool {
-	if !command.SpecOf(line).Does(command.RunsTicks, command.GoesTo) { // other lines can be very long
-		return false
-	}
-	c, err := command.Parse(line)
-	if err != nil {
-		return false
-	}
-	to, _ := c.Args["STEP"].(command.Moment)
-	return to.IsTick || c.Args["settled"] == true
-}
 
 // isAboutTick reports whether the user goes by ticks, and looks at the end of one.
 func (s Steps) isAboutTick() bool {
