@@ -26,7 +26,7 @@ var exempt = map[string][]string{
 	"the texts are about live clusters":           {"internal/live", "internal/live/watch", "cluster/explain/flood"},
 	"the texts explain raft, and not one cluster": {"cluster/record", "cluster/rule", "ui/internal/glossary", "ui/internal/pane/signs", "ui/internal/code/raftexample"},
 	"the texts are about commands, settings and files": {
-		"cmd/...", "cluster/condition", "cluster/disk", "cluster/internal/setting", "cluster/internal/pin", "cluster/userfile", "cluster/internal/steplog",
+		"cmd/...", "cluster/condition", "cluster/disk", "cluster/setting", "cluster/breakpoint", "cluster/internal/pin", "cluster/userfile", "cluster/internal/steplog",
 		"internal/draft", "internal/loopcheck", "internal/gradebook/...", "ui/config", "ui/internal/filter", "ui/screen/cmdrunner", "ui/internal/dialog", "ui/internal/link", "ui/screen/rescued", "ui/pictures",
 	},
 	"the texts are about lessons and classes": {
