@@ -4,7 +4,7 @@
 RELEASE = fc5f9183
 
 # SCREENS are the packages that run a screen.
-SCREENS = ./ui/screen ./ui/lessons ./ui/pictures ./internal/class
+SCREENS = ./ui/screen $(patsubst %/,./%,$(wildcard ui/tools/*/)) ./ui/lessons ./ui/pictures ./internal/class
 
 .PHONY: ci release-check quick old-recordings fmt vet lint complexity test test-long race truth compat interop recorder copy-recorder bench bench-upstream bench-recorder soak kill fuzz update untranslated pictures etcd accuracy repairs tidy release windows
 
@@ -25,7 +25,7 @@ SINCE ?= HEAD
 CHANGED = $(shell git diff --name-only $(SINCE); git ls-files --others --exclude-standard)
 CHANGED_PACKAGES = $(filter $(patsubst %/,raftviz/%,$(dir $(filter %.go,$(CHANGED)))),$(shell go list ./...))
 OF_LAB = raftviz/cluster raftviz/cluster/internal/commandtests
-OF_SCREEN = $(if $(filter-out %.md,$(filter ui/%,$(CHANGED))),raftviz/ui/screen raftviz/ui/internal/truth)
+OF_SCREEN = $(if $(filter-out %.md,$(filter ui/%,$(CHANGED))),raftviz/ui/screen raftviz/ui/tools/debugger raftviz/ui/internal/truth)
 quick: fmt complexity vet
 	GOGC=400 go test -vet=off $(sort $(OF_LAB) $(OF_SCREEN) $(CHANGED_PACKAGES))
 
@@ -221,7 +221,7 @@ update:
 # Draws the pictures in docs/pictures.
 pictures:
 	RAFTVIZ_TEST_EFFORT=3 go test ./cmd/raftviz -run 'Picture.*Fresh' -update
-	RAFTVIZ_TEST_EFFORT=3 go test ./ui/screen -run 'Picture.*Fresh' -update
+	RAFTVIZ_TEST_EFFORT=3 go test ./ui/screen ./ui/tools/debugger -run 'Picture.*Fresh' -update
 
 # Builds real etcd 3.4 to 3.7. CI does not need it.
 ETCD ?= .cache/etcd

@@ -11,15 +11,16 @@ import (
 	"raftviz/internal/open/reportview"
 	"raftviz/ui/lessons"
 	"raftviz/ui/screen"
+	"raftviz/ui/tools"
 )
 
 // defaultHTTP is the address at which the first member of raftexample serves its REST API.
 var defaultHTTP = net.JoinHostPort("127.0.0.1", strconv.Itoa(endpoint.DefaultAPIPort(1)))
 
-// runScreen gives the course and the features to a screen, and shows it. A signal ends it with the terminal restored.
+// runScreen gives the course, the tools and the features to a screen, and shows it. A signal ends it with the terminal restored.
 func runScreen(ctx context.Context, o screen.Options) error {
 	endsItself.Store(true)
-	o.Lessons, o.Raftexample = lessons.Course(), raftexampleForHome
+	o.Lessons, o.Tools, o.Raftexample = lessons.Course(), tools.All, raftexampleForHome
 	o.UsualHTTP, o.StartsWithRing = defaultHTTP, true
 	o.Features = screen.Features{
 		OpenFiles: reportview.Open,

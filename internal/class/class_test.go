@@ -11,6 +11,7 @@ import (
 	"raftviz/ui/lessons"
 	"raftviz/ui/screen"
 	"raftviz/ui/screen/screentest"
+	"raftviz/ui/tools"
 	"raftviz/walkthrough"
 )
 
@@ -22,7 +23,7 @@ type program struct {
 // openOnStage returns a program of 80 by 24 cells for a member of a class.
 func openOnStage(t *testing.T, o screen.Options) *program {
 	t.Helper()
-	o.Lessons = cmp.Or(o.Lessons, lessons.Course())
+	o.Lessons, o.Tools = cmp.Or(o.Lessons, lessons.Course()), tools.All
 	return &program{screentest.Open(t, 80, 24, o.Probe)}
 }
 

@@ -21,6 +21,7 @@ import (
 	"raftviz/ui/screen/heapguard"
 	"raftviz/ui/screen/keyaction"
 	"raftviz/ui/screen/player"
+	"raftviz/ui/tools"
 	"raftviz/walkthrough"
 )
 
@@ -104,7 +105,7 @@ func (g *guest) firstScreen(a screen.Appearance) screen.Options {
 	if g.hall.Presented() {
 		o = g.followPresenter()
 	}
-	o.Role, o.Lessons, o.Appearance = g, lessons.WithHomework(g.hall.homework), a
+	o.Role, o.Lessons, o.Tools, o.Appearance = g, lessons.WithHomework(g.hall.homework), tools.All, a
 	return o
 }
 

@@ -1,6 +1,7 @@
 package frame
 
 import (
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -250,4 +251,12 @@ func (f *Frame) Top(l *List, rows int) int {
 	top = max(min(top, l.Len-rows), 0)
 	f.Tops[l.Pane] = top
 	return top
+}
+
+// WalkItem returns the line of the walk as an item of the code pane, the zero Item unless that pane has the walk and the focus.
+func (f *Frame) WalkItem() Item {
+	if f.Walk == nil || f.Focus != SourcePane {
+		return Item{}
+	}
+	return Item{Kind: Code, Step: f.At, Name: filepath.Base(f.Walk.Line().File), Number: uint64(f.Walk.Line().Line)}
 }

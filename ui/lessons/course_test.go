@@ -12,6 +12,7 @@ import (
 	"raftviz/ui/screen"
 	"raftviz/ui/screen/player"
 	"raftviz/ui/screen/screentest"
+	"raftviz/ui/tools"
 	"raftviz/walkthrough"
 )
 
@@ -41,7 +42,7 @@ func TestAReaderGoesOnAfterTheLastFinishedLesson(t *testing.T) {
 
 func openList(t *testing.T, width int) *screentest.Driver[*screen.Model] {
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
-	return screentest.Open(t, width, 24, screen.Options{Course: true, Lessons: Course()}.Probe)
+	return screentest.Open(t, width, 24, withTools(screen.Options{Course: true, Lessons: Course()}).Probe)
 }
 
 func TestTheListShowsTheNameAndTheNeedsOfEachLesson(t *testing.T) {
@@ -62,7 +63,7 @@ func TestTheListShowsTheNameAndTheNeedsOfEachLesson(t *testing.T) {
 func TestTheListForAPresenterPresentsTheChosenLesson(t *testing.T) {
 	for _, presents := range []bool{false, true} {
 		t.Setenv("XDG_STATE_HOME", t.TempDir())
-		s := screentest.Open(t, 80, 24, screen.Options{Course: true, Presents: presents, Lessons: Course()}.Probe)
+		s := screentest.Open(t, 80, 24, withTools(screen.Options{Course: true, Presents: presents, Lessons: Course()}).Probe)
 		if s.Press("enter"); (walkOf(s.M).Presents != nil) != presents {
 			t.Errorf("with Presents %t, the lesson has the presentation %v", presents, walkOf(s.M).Presents)
 		}
@@ -167,11 +168,16 @@ func TestStoredProgressInTheLessonLoopKeepsItsMeaning(t *testing.T) {
 	}
 	const answer = `node(1).commit == 4`
 	progress.Lessons["loop"] = walkthrough.Reached{Step: 6, Chosen: map[string]string{"6": answer}}
-	if s := screentest.Open(t, 80, 24, Show(Walk{Lesson: l, Progress: progress}).Probe); len(walkOf(s.M).Answers) != 1 {
+	if s := screentest.Open(t, 80, 24, withTools(Show(Walk{Lesson: l, Progress: progress})).Probe); len(walkOf(s.M).Answers) != 1 {
 		t.Errorf("the answer is lost:\n%s", s.M.View())
 	}
 	progress.Lessons["loop"] = walkthrough.Reached{Step: 11, Finished: true, Right: 6}
 	if got := ProgressText(l, progress); got != "✓ 6 questions right" {
 		t.Errorf("the finished lesson has the text %q", got)
 	}
+}
+
+func withTools(o screen.Options) screen.Options {
+	o.Tools = tools.All
+	return o
 }

@@ -75,7 +75,7 @@ func TestTheNextLessonStaysInItsGroup(t *testing.T) {
 	last := course.Find("replication")
 	o := Show(Walk{Lesson: last, Course: course, Progress: progress})
 	o.Lessons = Course()
-	s := &lessonScreen{screentest.Open(t, 80, 24, o.Probe), progress}
+	s := &lessonScreen{screentest.Open(t, 80, 24, withTools(o).Probe), progress}
 	s.Send(func() { s.lesson().walkTo(s.M, lessonstate.Position{Step: len(last.Steps)}) })
 	s.Shows("the last lesson of the group “The basics”", "space all lessons")
 	s.Press(" ")

@@ -31,7 +31,7 @@ func TestKeysWaitForTheEndOfAStep(t *testing.T) {
 
 func TestKeysWaitForTheStartOfALesson(t *testing.T) {
 	l, p := smallLesson(t)
-	probe, err := Show(Walk{Lesson: l, Progress: p}).Probe()
+	probe, err := withTools(Show(Walk{Lesson: l, Progress: p})).Probe()
 	if err != nil {
 		t.Fatal(err)
 	}

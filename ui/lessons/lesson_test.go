@@ -77,7 +77,7 @@ func openWith(t *testing.T, w, h int, walk Walk, a screen.Appearance) *lessonScr
 	o := Show(walk)
 	o.Lessons, o.Appearance = Course(), a
 	o.Mode.Lesson().Urged = 1 // most tests are not about this
-	return &lessonScreen{screentest.Open(t, w, h, o.Probe), walk.Progress}
+	return &lessonScreen{screentest.Open(t, w, h, withTools(o).Probe), walk.Progress}
 }
 
 func walkOf(m *screen.Model) *lessonstate.Walk { return m.Mode().Lesson() }
@@ -453,7 +453,7 @@ func TestAFinishedLessonLeadsToTheNextOne(t *testing.T) {
 	}
 	o := Show(Walk{Lesson: lesson, Course: course, Progress: p})
 	o.Lessons, o.NoMotion = Course(), true
-	probe, err := o.Probe()
+	probe, err := withTools(o).Probe()
 	if err != nil {
 		t.Fatal(err)
 	}

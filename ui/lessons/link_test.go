@@ -22,7 +22,7 @@ func openAtHome(t *testing.T, w, h int) *lessonScreen {
 	t.Helper()
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
 	o := screen.Options{Home: true, Lessons: Course(), Appearance: screen.Appearance{PageURL: testPage}}
-	return &lessonScreen{Driver: screentest.Open(t, w, h, o.Probe)}
+	return &lessonScreen{Driver: screentest.Open(t, w, h, withTools(o).Probe)}
 }
 
 // shared returns the link that "share" shows. The dialog breaks it into lines.

@@ -139,7 +139,7 @@ func TestLeavingATaskSaysWhatBecomesOfItsMoves(t *testing.T) {
 
 func TestTheListPresentsTheSelectedLesson(t *testing.T) {
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
-	s := screentest.Open(t, 80, 24, screen.Options{Lessons: Course()}.Probe)
+	s := screentest.Open(t, 80, 24, withTools(screen.Options{Lessons: Course()}).Probe)
 	notesHave := func(want string) {
 		t.Helper()
 		if now, _, err := walkthrough.ReadPresented(PresentationFile()); now.Lesson != want {

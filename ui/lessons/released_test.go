@@ -28,7 +28,7 @@ func reopened(t *testing.T, l *walkthrough.Lesson, content []byte) (before, afte
 		return p
 	}
 	before = open().Lessons
-	s := screentest.Open(t, 80, 24, Show(Walk{Lesson: l, Progress: open()}).Probe)
+	s := screentest.Open(t, 80, 24, withTools(Show(Walk{Lesson: l, Progress: open()})).Probe)
 	if err := walkOf(s.M).Save(); err != nil {
 		t.Fatal(err)
 	}

@@ -26,8 +26,8 @@ func TestTheScoreHasTheAnswersOfTwoWindows(t *testing.T) {
 		}
 		return p
 	}
-	first := screentest.Open(t, 80, 24, Show(Walk{Lesson: lesson, Progress: open()}).Probe)
-	second := screentest.Open(t, 80, 24, Show(Walk{Lesson: lesson, Progress: open()}).Probe)
+	first := screentest.Open(t, 80, 24, withTools(Show(Walk{Lesson: lesson, Progress: open()})).Probe)
+	second := screentest.Open(t, 80, 24, withTools(Show(Walk{Lesson: lesson, Progress: open()})).Probe)
 	first.Press("1", " ")
 	second.Press(" ", " ", " ", "1", " ", " ")
 	if got := ProgressText(lesson, open()); got != "✓ 2 of 2 questions right" {

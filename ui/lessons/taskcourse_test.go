@@ -26,7 +26,7 @@ func TestHintsLeadAGuestThroughEachTaskOfTheCourse(t *testing.T) {
 			progress, _ := walkthrough.OpenProgress("")
 			o := Show(Walk{Lesson: l, Progress: progress, AtTask: true})
 			o.Role = limitedUser{screen.LocalUser()}
-			s := &lessonScreen{screentest.Open(t, 80, 24, o.Probe), progress}
+			s := &lessonScreen{screentest.Open(t, 80, 24, withTools(o).Probe), progress}
 			w := walkOf(s.M)
 			for _, step := range l.Tasks() {
 				if w.Step < step { // other steps stand between the tasks
@@ -48,7 +48,7 @@ func TestHintsLeadAGuestThroughEachTaskOfTheCourse(t *testing.T) {
 
 func TestTheListOfLessonsLeadsToTheNextTask(t *testing.T) {
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
-	p := screentest.Open(t, 80, 24, screen.Options{Course: true, Lessons: Course()}.Probe)
+	p := screentest.Open(t, 80, 24, withTools(screen.Options{Course: true, Lessons: Course()}).Probe)
 	p.Press("t", "enter")
 	first := walkOf(p.M).OpenTask()
 	for _, line := range first.Solution {
@@ -64,7 +64,7 @@ func TestTheListOfLessonsLeadsToTheNextTask(t *testing.T) {
 
 func TestATaskInALinkHasTheLimitsOfItsLesson(t *testing.T) {
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
-	p := screentest.Open(t, 80, 24, screen.Options{Lessons: Course()}.Probe)
+	p := screentest.Open(t, 80, 24, withTools(screen.Options{Lessons: Course()}).Probe)
 	open := func(old, new string) {
 		l := link.Link{Markdown: strings.Replace(withTask, old, new, 1), Step: link.NoStep}
 		p.Send(screentest.Pasted("https://example.org/raftviz/#" + l.String()))

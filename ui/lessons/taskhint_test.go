@@ -37,7 +37,7 @@ func TestEachHintOfTheCourseIsNeededAtFirst(t *testing.T) {
 
 func TestTypingANumberSelectsALesson(t *testing.T) {
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
-	s := screentest.Open(t, 80, 24, screen.Options{Course: true, Lessons: Course()}.Probe)
+	s := screentest.Open(t, 80, 24, withTools(screen.Options{Course: true, Lessons: Course()}).Probe)
 	s.Shows("more ↓")
 	for _, tt := range []struct{ keys, want string }{{"6", "6"}, {"1", "1"}, {"7", "17"}, {"2", "2"}, {"5", "25"}, {"2", "2"}, {"9", "9"}, {"2", "2"}, {"1", "21"}} {
 		s.Press(tt.keys)

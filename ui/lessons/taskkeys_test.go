@@ -52,7 +52,7 @@ func openTask(t *testing.T, l *walkthrough.Lesson, step int) *screentest.Driver[
 	progress, _ := walkthrough.OpenProgress("")
 	o := Show(Walk{Lesson: l, Progress: progress, linked: &lessonstate.Position{Step: step}})
 	o.Language = lang.Of(l.Language)
-	return screentest.Open(t, 80, 24, o.Probe)
+	return screentest.Open(t, 80, 24, withTools(o).Probe)
 }
 
 // bottomLine returns the words of the last row.
@@ -148,7 +148,7 @@ func TestTheBottomLineFollowsTheSolutionUnlessThatIsWithheld(t *testing.T) {
 		progress, _ := walkthrough.OpenProgress("")
 		o := Show(Walk{Lesson: l, Progress: progress, AtTask: true})
 		o.Role = student{screen.LocalUser()}
-		s := screentest.Open(t, 160, 40, o.Probe)
+		s := screentest.Open(t, 160, 40, withTools(o).Probe)
 		s.Press("tab")
 		if got := strings.Join(say.Each(s.M.Frame().Keys, func(h frame.Hint) string { return h.Key }), " "); got != tt.want {
 			t.Errorf("with %+v, the keys are %s", tt, got)
@@ -169,7 +169,7 @@ func TestANarrowBottomLineOffersTheMembersInAWithheldTask(t *testing.T) {
 		progress, _ := walkthrough.OpenProgress("")
 		o := Show(Walk{Lesson: l, Progress: progress, AtTask: true})
 		o.Role = student{screen.LocalUser()}
-		screentest.Open(t, 80, 24, o.Probe).Shows(want)
+		screentest.Open(t, 80, 24, withTools(o).Probe).Shows(want)
 	}
 }
 
@@ -182,7 +182,7 @@ func TestATaskAloneDoesNotCountAsReadingItsLesson(t *testing.T) {
 	t.Parallel()
 	l := walkthrough.OwnLesson("en", "tour")
 	progress, _ := walkthrough.OpenProgress("")
-	s := screentest.Open(t, 80, 24, Show(Walk{Lesson: l, Progress: progress, AtTask: true}).Probe)
+	s := screentest.Open(t, 80, 24, withTools(Show(Walk{Lesson: l, Progress: progress, AtTask: true})).Probe)
 	s.Do("campaign 2", "settle")
 	s.Press("X")
 	if r := progress.Of(l); r.Finished || r.Step != 0 || progress.Solved(l) != 1 {

@@ -18,8 +18,10 @@ import (
 
 func TestMain(m *testing.M) {
 	screentest.Main(m, map[string]func() error{
-		"raftviz": func() error { return screen.Run(context.Background(), screen.Options{Seed: 1, SeedSet: true}) },
-		"lesson":  runLesson,
+		"raftviz": func() error {
+			return screen.Run(context.Background(), withTools(screen.Options{Seed: 1, SeedSet: true}))
+		},
+		"lesson": runLesson,
 		"notes": func() error {
 			return screen.RunNotes(context.Background(), "/nonexistent/presented.toml", screen.Appearance{})
 		},
@@ -47,7 +49,7 @@ func runLesson() error {
 	}
 	o := Show(Walk{Lesson: c.Lessons[0], Course: c, Progress: p, Again: true})
 	o.Lessons, o.StartsWithRing = Course(), true
-	return screen.Run(context.Background(), o)
+	return screen.Run(context.Background(), withTools(o))
 }
 
 // toTheEnd has the keys from the beginning of the lesson to its end. The first one only asks for an answer, and

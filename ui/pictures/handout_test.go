@@ -18,6 +18,7 @@ import (
 	"raftviz/ui/lessons/lessonstate"
 	"raftviz/ui/screen"
 	"raftviz/ui/screen/screentest"
+	"raftviz/ui/tools"
 	"raftviz/walkthrough"
 )
 
@@ -184,7 +185,7 @@ print 4000 + 321
 func TestPicturesForPaperNameNoKeys(t *testing.T) {
 	t.Parallel()
 	for _, language := range []string{"en", "zh"} {
-		h, err := screen.NewHeadless(screen.Options{Appearance: screen.Appearance{Language: lang.Of(language)}}, 100, 40)
+		h, err := screen.NewHeadless(withTools(screen.Options{Appearance: screen.Appearance{Language: lang.Of(language)}}), 100, 40)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -360,4 +361,9 @@ func TestAnExportReplacesOnlyAnEarlierExport(t *testing.T) {
 			t.Error(err)
 		}
 	}
+}
+
+func withTools(o screen.Options) screen.Options {
+	o.Tools = tools.All
+	return o
 }

@@ -31,7 +31,7 @@ func openLesson(t *testing.T, text string) *screentest.Driver[*screen.Model] {
 	progress, _ := walkthrough.OpenProgress("")
 	o := lessons.Show(lessons.Walk{Lesson: parse(t, text), Progress: progress})
 	o.NoMotion = true
-	return screentest.Open(t, 80, 24, o.Probe)
+	return screentest.Open(t, 80, 24, withTools(o).Probe)
 }
 
 // highlighted returns the highlighted words of a screen. An entry counts if its edges are highlighted.

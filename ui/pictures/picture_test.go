@@ -37,7 +37,7 @@ func pictureOf(t *testing.T, lines ...string) Picture {
 // open returns a screen of 120x40 cells on which the program has run the lines.
 func open(t *testing.T, lines []string) *screentest.Driver[*screen.Model] {
 	t.Helper()
-	return screentest.Open(t, 120, 40, screen.Options{Commands: lines}.Probe)
+	return screentest.Open(t, 120, 40, withTools(screen.Options{Commands: lines}).Probe)
 }
 
 // putScript is a script that puts a value.

@@ -34,7 +34,7 @@ func openWalk(t *testing.T, w lessons.Walk, firstView string) (d *screentest.Dri
 	w.Progress, _ = walkthrough.OpenProgress("")
 	o, walkTo := lessons.Drive(w)
 	o.NoMotion, o.StartsWithRing, o.View = true, true, firstView
-	d = screentest.Open(t, 80, 24, o.Probe)
+	d = screentest.Open(t, 80, 24, withTools(o).Probe)
 	return d, func(p lessonstate.Position) { d.Send(func() { walkTo(d.M, p) }) }
 }
 

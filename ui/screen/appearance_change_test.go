@@ -16,7 +16,7 @@ import (
 const darkSelection, lightSelection = "48;5;236m", "48;5;254m"
 
 func openWithLook(t *testing.T, a Appearance) *screentest.Driver[*Model] {
-	return screentest.Open[*Model](t, 80, 24, Options{Lessons: TestLessons, Seed: 1, SeedSet: true, Appearance: a}.Probe)
+	return screentest.Open[*Model](t, 80, 24, withTools(Options{Lessons: TestLessons, Seed: 1, SeedSet: true, Appearance: a}).Probe)
 }
 
 func TestAChoiceWinsOverTheRepliesOfTheTerminal(t *testing.T) {
@@ -74,7 +74,7 @@ func TestALinkCanBeSelectedAndPasted(t *testing.T) {
 	_, top := s.Find(testPage)
 	_, foot := s.Find("esc close")
 	rows := strings.Split(s.M.View(), "\n")[top:foot]
-	if got, _ := link.Fragment(strings.Join(rows, "\r")); testPage+"#"+got != s.M.overlay.(*pager).Text || len(rows) < 3 {
+	if got, _ := link.Fragment(strings.Join(rows, "\r")); testPage+"#"+got != s.M.Overlay.(*Pager).Text || len(rows) < 3 {
 		t.Errorf("the rows %q have the fragment %q", rows, got)
 	}
 }
@@ -120,7 +120,7 @@ func TestATerminalWithoutUTF8GetsEnglishAndTheReason(t *testing.T) {
 
 func TestTheHomeScreenAndALessonChangeToEnglishWithoutUTF8(t *testing.T) {
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
-	s := screentest.Open[*Model](t, 80, 24, Options{Home: true, Lessons: TestLessons, Appearance: Appearance{Language: lang.Chinese}}.Probe)
+	s := screentest.Open[*Model](t, 80, 24, withTools(Options{Home: true, Lessons: TestLessons, Appearance: Appearance{Language: lang.Chinese}}).Probe)
 	s.Do("walk election")
 	s.Send(noUTF8)
 	if got := s.M.mode.Lesson().Lesson; got.Language != "en" || got.Name != "election" {

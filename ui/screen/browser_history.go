@@ -23,7 +23,7 @@ type visiblePlace struct {
 
 // placeOf returns the place that a screen shows.
 func placeOf(m *Model) visiblePlace {
-	p := visiblePlace{placeID: placeID{m.number, m.home != nil}}
+	p := visiblePlace{placeID: placeID{m.number, m.Home != nil}}
 	if !p.atHome {
 		p.title, p.link = m.mode.Place(m)
 	}
@@ -42,7 +42,7 @@ func isSettled(m *Model) bool {
 // place's link instead, and without one the home screen. It reports false if it first has to ask about unsaved work.
 func visit(m *Model, to *placeID, fragment string) bool {
 	target, unsaved := m, false
-	for ; target != nil && (to == nil || target.number != to.screen); target = target.below {
+	for ; target != nil && (to == nil || target.number != to.screen); target = target.Below {
 		unsaved = unsaved || target.LosesWork()
 	}
 	switch {
@@ -50,17 +50,17 @@ func visit(m *Model, to *placeID, fragment string) bool {
 		openLink(m, fragment)
 	case target == nil, unsaved && to.atHome: // the home screen covers the work
 		openHome(m)
-	case unsaved && m.home != nil:
-		leaveForBelow(m)
+	case unsaved && m.Home != nil:
+		LeaveForBelow(m)
 		return false
 	case unsaved:
-		quit(m)
+		Quit(m)
 		return false
 	case to.atHome:
 		leaveUpTo(m, target)
 		openHome(target)
 	default:
-		returnTo(target)(m)
+		ReturnTo(target)(m)
 	}
 	return true
 }

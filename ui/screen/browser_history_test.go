@@ -14,7 +14,7 @@ func (p *openProgram) visit(to visiblePlace) (followed bool) {
 		fragment = to.link.String()
 	}
 	p.Send(func() {
-		p.M.overlay = nil
+		p.M.Overlay = nil
 		followed = visit(p.M, &to.placeID, fragment)
 	})
 	return followed

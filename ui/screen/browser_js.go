@@ -2,7 +2,6 @@ package screen
 
 import (
 	"cmp"
-	"fmt"
 	"io"
 	"os"
 	"slices"
@@ -15,7 +14,6 @@ import (
 	"github.com/muesli/termenv"
 
 	"raftviz/cluster/say"
-	"raftviz/cluster/view"
 	"raftviz/ui/internal/link"
 )
 
@@ -28,17 +26,6 @@ const (
 	inPage         = true
 	clipboardLimit = time.Hour // the browser may ask the user
 )
-
-// A page has no HTTP clients.
-type httpPorts struct{}
-
-func (Options) listen(int) (*httpPorts, error) { return nil, nil }
-func (r *runner) usePorts(ports *httpPorts)    { r.ports = ports }
-func (*Model) serve(func(tea.Msg))             {}
-func (*runner) closePorts() error              { return nil }
-
-// usualPeerURL is right only for the members up to 6. The page's help adds member 4.
-func usualPeerURL(id view.NodeID) string { return fmt.Sprintf("http://127.0.0.1:%d2379", uint64(id)) }
 
 // jsPage has the actions of page.ts, and jsInputs the queue of the inputs in worker.ts.
 var jsPage, jsInputs = js.Global().Get("page"), js.Global().Get("inputs")
@@ -128,13 +115,13 @@ func (p *webPage) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	switch e := msg.(type) {
 	case js.Value:
 		msg = p.message(e)
-	case timer:
+	case Timer:
 		time.Sleep(time.Until(p.restUntil))
 	}
 	_, cmd := p.Screens.Update(msg)
 	p.open[0].maxWait = maxWait
 	if m, do := p.Top(), p.waiting; do != nil && m.running == nil {
-		m.overlay, p.waiting = nil, nil
+		m.Overlay, p.waiting = nil, nil
 		_, more := p.Screens.Update(func() { do(m) })
 		cmd = tea.Batch(cmd, more)
 	}
@@ -163,8 +150,8 @@ func (p *webPage) showPlace() {
 // View gives the frame to the page at once. Bubble Tea's renderer would wait for a timer, and measure each row again.
 func (p *webPage) View() string {
 	m := p.Top()
-	defer m.crash.Guard()
-	if m.width == 0 || m.Viewer.Len() == 0 {
+	defer m.Crash.Guard()
+	if m.Width == 0 || m.Viewer.Len() == 0 {
 		return ""
 	}
 	defer p.planRest(time.Now())

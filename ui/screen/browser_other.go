@@ -9,12 +9,12 @@ import (
 	"github.com/atotto/clipboard"
 )
 
-// inPage is set if the program runs in a browser: see browser_js.go. Only tests change it.
-var inPage = false
+// InPage is set if the program runs in a browser: see browser_js.go. Only tests change it.
+var InPage = false
 
 func yield() {}
 
-func chooseFiles(m *Model) { m.openPrompt("open ") }
+func ChooseFiles(m *Model) { m.OpenPrompt("open ") }
 
 // clipboardLimit is how long the screen waits for the system's clipboard. On most systems, another program
 // writes to it, which can hang.

@@ -106,9 +106,9 @@ func TestTheTableHasTheSameKeysInBothViews(t *testing.T) {
 		s.M.Viewer.SetPage(page)
 		s.M.Viewer.SetRing(true)
 		s.Press("k", "k", "j", "enter", "enter")
-		titles = append(titles, s.M.overlay.(*pager).Title)
-		if s.Press("esc", "esc", "tab", "enter"); page == frame.ClusterPage && strings.Contains(s.M.overlay.(*pager).Title, "Ready") {
-			t.Errorf("after tab, enter opens %q", s.M.overlay.(*pager).Title)
+		titles = append(titles, s.M.Overlay.(*Pager).Title)
+		if s.Press("esc", "esc", "tab", "enter"); page == frame.ClusterPage && strings.Contains(s.M.Overlay.(*Pager).Title, "Ready") {
+			t.Errorf("after tab, enter opens %q", s.M.Overlay.(*Pager).Title)
 		}
 	}
 	if titles[0] != titles[1] || !strings.Contains(titles[0], "Ready #") {

@@ -60,7 +60,7 @@ func TestOneChangedValueCostsFewBytes(t *testing.T) {
 	out := &outputBuffer{}
 	in, keys := io.Pipe()
 	defer keys.Close()
-	m := newModel(session.New(""), grid.NewPalette(paint.Dark, termenv.TrueColor), "cluster seed=1")
+	m := modelWithTools(session.New(""), grid.NewPalette(paint.Dark, termenv.TrueColor), "cluster seed=1")
 	p := tea.NewProgram(m, tea.WithInput(in), tea.WithOutput(out), tea.WithAltScreen(), tea.WithoutSignalHandler())
 	ended := make(chan error, 1)
 	go func() {
@@ -83,7 +83,7 @@ func TestOneChangedValueCostsFewBytes(t *testing.T) {
 	if err := <-ended; err != nil {
 		t.Error(err)
 	}
-	if err := m.engine.Close(); err != nil {
+	if err := m.Engine.Close(); err != nil {
 		t.Error(err)
 	}
 }

@@ -27,11 +27,11 @@ func TestTheInspectorLeadsToTheCause(t *testing.T) {
 	s := afterLateAnswer(t, 80, 24)
 	s.Press("8", "enter", "enter")
 	s.Shows("go to step 60")
-	if beforeGlossary, _, _ := strings.Cut(s.M.overlay.(*pager).Plain(), "\nevent\n"); !strings.Contains(beforeGlossary, "probe→replicate") {
+	if beforeGlossary, _, _ := strings.Cut(s.M.Overlay.(*Pager).Plain(), "\nevent\n"); !strings.Contains(beforeGlossary, "probe→replicate") {
 		t.Errorf("the text begins without the cause:\n%s", beforeGlossary)
 	}
-	if s.Press("o"); s.M.Viewer.At() != 60 || s.M.overlay != nil {
-		t.Errorf("step %d is shown, with the overlay %v", s.M.Viewer.At(), s.M.overlay)
+	if s.Press("o"); s.M.Viewer.At() != 60 || s.M.Overlay != nil {
+		t.Errorf("step %d is shown, with the overlay %v", s.M.Viewer.At(), s.M.Overlay)
 	}
 }
 

@@ -86,13 +86,13 @@ func TestKeysShowChineseTexts(t *testing.T) {
 			at := s.M.Viewer.At()
 			for i := range s.M.Keys.keys {
 				b := &s.M.Keys.keys[i]
-				if b.place != onMain || b.fixed() {
+				if b.Place != OnMain || b.fixed() {
 					continue
 				}
-				b.perform(s.M)
+				b.Perform(s.M)
 				s.Wait(s.M.TakeCmds())
 				frametest.OnlyTerms(t, ownWords(s.M.Frame()), append(englishNames(), "OSC", "colour", "blue")...) // the narrator names a put of the session
-				s.M.overlay = nil
+				s.M.Overlay = nil
 				s.M.Player.Pause()
 				s.Do(fmt.Sprintf("goto %d", at))
 			}
@@ -111,7 +111,7 @@ func TestHelpIsInChinese(t *testing.T) {
 	}
 	for _, mode := range []Mode{labMode{}, &liveMode{Live: &Live{}}} {
 		s.M.mode = mode
-		for _, l := range frametest.Some(t, s.M.helpPage(textWidth(s.M)).lines) {
+		for _, l := range frametest.Some(t, wholeHelp(s.M)) {
 			if len(l) == 0 {
 				continue
 			}
@@ -147,7 +147,7 @@ func TestDialogsInChinese(t *testing.T) {
 	for _, tt := range []struct{ name, key string }{
 		{"members", "m"}, {"faults", "f"}, {"put", "p"}, {"seeds", "C"}, {"branches", "B"}, {"follow", "F"}, {"quit", "q"},
 	} {
-		s.M.overlay = nil
+		s.M.Overlay = nil
 		s.Press(tt.key)
 		t.Run(tt.name, func(t *testing.T) {
 			golden.RequireEqual(t, dialogText(s.M))
@@ -160,7 +160,7 @@ func TestKeysInChinese(t *testing.T) {
 	s := openInChinese(t, 80, 24, richSession...)
 	var b strings.Builder
 	for _, width := range []int{80, 120, 200} {
-		s.M.width = width
+		s.M.Width = width
 		for p := range frame.Pages {
 			s.Press(fmt.Sprint(int(p) + 1))
 			b.WriteString(bottomLine(s.M))
@@ -181,7 +181,7 @@ func bottomLine(m *Model) string {
 // dialogText returns the part of the screen that the overlay covers.
 func dialogText(m *Model) string {
 	f := m.Frame()
-	lines := strings.Split(scene.Draw(f, m.width, m.height).Render(grid.Plain()), "\n")
+	lines := strings.Split(scene.Draw(f, m.Width, m.Height).Render(grid.Plain()), "\n")
 	var b strings.Builder
 	for _, a := range f.HitAreas {
 		if a.Item.Kind == frame.Above {
@@ -198,7 +198,7 @@ func TestScreensAreInChinese(t *testing.T) {
 	s := openInChinese(t, 80, 24, richSession...)
 	words := slices.Concat(frametest.CommandLines(), englishNames(), englishOnScreens)
 	for _, size := range [][2]int{{80, 24}, {120, 40}, {200, 60}} {
-		s.M.width, s.M.height = size[0], size[1]
+		s.M.Width, s.M.Height = size[0], size[1]
 		for p := range frame.Pages {
 			s.Press(fmt.Sprint(int(p) + 1))
 			t.Run(fmt.Sprintf("%v/%dx%d", p, size[0], size[1]), func(t *testing.T) {

@@ -14,7 +14,7 @@ func (s *Screens) SetAside() bool {
 			continue
 		}
 		m.CloseBoxes()
-		m.below, s.aside = s.open[0], append(s.aside, m)
+		m.Below, s.aside = s.open[0], append(s.aside, m)
 	}
 	s.open = s.open[:1]
 	s.Top().route(s.size)

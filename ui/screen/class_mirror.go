@@ -41,11 +41,11 @@ func (m *Model) Scene() (s Scene, ok bool) {
 func (m *Model) Motion() float64 { return m.Player.Motion.Left() }
 
 // ReadFrom gives the screen a session that reads the steps of another screen.
-func (m *Model) ReadFrom(s *session.Session) { m.engine.Use(s) }
+func (m *Model) ReadFrom(s *session.Session) { m.Engine.Use(s) }
 
 // Mirror shows a scene, whose steps the session must have. commands have made them. No command may be running.
 func (m *Model) Mirror(s Scene, commands []string) {
-	out := m.engine.Run(command.Line{Text: fmt.Sprint("goto ", s.At), Spec: command.Find("goto")})
+	out := m.Engine.Run(command.Line{Text: fmt.Sprint("goto ", s.At), Spec: command.Find("goto")})
 	out.Steps = s.steps
 	m.applyOutcome(out)
 	state := m.Viewer.State()

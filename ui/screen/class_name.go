@@ -17,7 +17,7 @@ type namePrompt struct{ promptLine }
 // AskName asks for the user's name, and calls set with it unless they skip that. If set fails, the prompt stays open. AskName
 // does nothing and reports false while the screen starts, is busy, or has another box.
 func (m *Model) AskName(set func(name string) error) bool {
-	if m.Viewer.Len() == 0 || m.Busy() || m.overlay != nil && m.overlay != overlay(m.home) {
+	if m.Viewer.Len() == 0 || m.Busy() || m.Overlay != nil && m.Overlay != Overlay(m.Home) {
 		return false
 	}
 	p := &namePrompt{promptLine{place: inPrompt, changed: func(string) string { return "" }}}
@@ -25,33 +25,33 @@ func (m *Model) AskName(set func(name string) error) bool {
 	p.done = func(text string, ok bool) {
 		if name := strings.Join(strings.Fields(text), " "); ok && name != "" {
 			if err := set(name); err != nil {
-				m.overlay = p
+				m.Overlay = p
 				m.Status.ShowError(m.Say(err))
 			}
 		}
 	}
-	m.overlay = p
+	m.Overlay = p
 	return true
 }
 
 func (p *namePrompt) isBlank() bool { return strings.TrimSpace(p.Input.Value()) == "" }
 
-func (p *namePrompt) key(m *Model, k tea.KeyMsg) {
+func (p *namePrompt) Press(m *Model, k tea.KeyMsg) {
 	if p.isBlank() && m.isAnswerKey(k, walkthrough.MaxOptions) {
 		m.mainKey(k)
 		return
 	}
 	if strings.HasPrefix(k.String(), ":") && p.isBlank() { // the user wants a command instead
-		m.openPrompt(k.String()[1:])
+		m.OpenPrompt(k.String()[1:])
 		return
 	}
-	p.promptLine.key(m, k)
+	p.promptLine.Press(m, k)
 }
 
-func (p *namePrompt) show(m *Model, f *frame.Frame) {
-	p.promptLine.show(m, f)
+func (p *namePrompt) Show(m *Model, f *frame.Frame) {
+	p.promptLine.Show(m, f)
 	f.Prompt.KeepsKeys = true
-	f.Keys = []frame.Hint{m.hintFor(keyaction.PromptRun, m.Within("key", "done")), m.hintFor(keyaction.PromptClose, m.Within("key", "skip"))}
+	f.Keys = []frame.Hint{m.Keys.HintFor(keyaction.PromptRun, m.Within("key", "done")), m.Keys.HintFor(keyaction.PromptClose, m.Within("key", "skip"))}
 	if m.AwaitsVote() && p.isBlank() {
 		last := keyaction.Answer(len(m.mode.Lesson().Question().Options))
 		f.Keys = append(f.Keys, frame.Hint{Key: m.Keys.Of(keyaction.Answer(1)) + " … " + m.Keys.Of(last), Does: m.Within("key", "answer")})

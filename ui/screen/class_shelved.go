@@ -42,7 +42,7 @@ type Copy struct {
 
 // CopyWork returns the work of a guest's screen after its last finished command. ok is false if it has none of its own.
 func CopyWork(m *Model) (c Copy, ok bool) {
-	work := m.engine.Copy()
+	work := m.Engine.Copy()
 	if IsRestoring(m) || work == nil || !hasOwnWork(m, m.Busy()) {
 		return c, false
 	}
@@ -68,7 +68,7 @@ func hasOwnWork(m *Model, isBusy bool) bool {
 		return false
 	}
 	isUntouched := len(m.Viewer.State().Branches) == 1 && m.Viewer.Newest() == 0 && !m.Viewer.Lab().Given().Exists()
-	return !isUntouched || isBusy || m.hasLesson()
+	return !isUntouched || isBusy || m.HasLesson()
 }
 
 // shelve ends the commands of a screen, and returns its work. It returns nil if the screen has none of its own.
@@ -77,13 +77,13 @@ func shelve(m *Model) *Shelved {
 	m.running = nil
 	m.Pause()
 	if r, restores := m.mode.(*restoring); restores {
-		m.engine.AbortRestore(r.from.work)
+		m.Engine.AbortRestore(r.from.work)
 		return nil // the user still has r.from
 	}
 	if !hasOwnWork(m, wasBusy) {
 		return nil
 	}
-	return NewShelved(m.engine.Shelve(), m.mode, shelveState(m))
+	return NewShelved(m.Engine.Shelve(), m.mode, shelveState(m))
 }
 
 // Options returns the options for a screen that restores the work. That screen then calls done, with a sentence for each

@@ -61,18 +61,18 @@ var hintlessActions = func() []keyaction.ID {
 }()
 
 // whyHinting returns why a key does nothing during a vote, "" if it works.
-func (b *binding) whyHinting(m *Model) string {
-	if b.place == onLesson || !m.AwaitsVote() {
+func (b *Binding) whyHinting(m *Model) string {
+	if b.Place == OnLesson || !m.AwaitsVote() {
 		return ""
 	}
-	return Unless(slices.Contains(hintlessActions, b.id), whyVoting(m))
+	return Unless(slices.Contains(hintlessActions, b.ID), whyVoting(m))
 }
 
 // whyHinting returns why a line of the prompt does not run during a vote, "" if it runs.
-func (s shell) whyHinting(line command.Line) string {
+func (s Shell) whyHinting(line command.Line) string {
 	m := s.m
-	hintless := shell{m: m, words: slices.Concat([]PromptWord{homeScreenWord(), quitWord()}, learnWords(), lookWords(), m.role.Words(), m.mode.Words())}
-	return Unless(line.Is("help") || hintless.wordOf(line.Text) != nil, whyVoting(m))
+	hintless := Shell{m: m, words: slices.Concat([]PromptWord{homeScreenWord(), quitWord()}, LearnWords(), LookWords(), m.role.Words(), m.mode.Words())}
+	return Unless(line.Is("help") || hintless.WordOf(line.Text) != nil, whyVoting(m))
 }
 
 // isVote reports whether a key is a vote that the open box must not take.
@@ -82,7 +82,7 @@ func (m *Model) isVote(k tea.KeyMsg) bool {
 
 // isAnswerKey reports whether a key chooses one of so many options.
 func (m *Model) isAnswerKey(k tea.KeyMsg, options int) bool {
-	action := m.Keys.actionIn(onLesson, k)
+	action := m.Keys.ActionIn(OnLesson, k)
 	for option := range options {
 		if action == keyaction.Answer(option+1) {
 			return true
@@ -93,10 +93,10 @@ func (m *Model) isAnswerKey(k tea.KeyMsg, options int) bool {
 
 // isTyping reports whether the open box has text of the user, which their next key continues.
 func (m *Model) isTyping() bool {
-	switch box := m.overlay.(type) {
+	switch box := m.Overlay.(type) {
 	case *promptLine:
 		return box.Input.Value() != ""
-	case *pager:
+	case *Pager:
 		return box.Searching()
 	case *form, *namePrompt:
 		return true
@@ -107,6 +107,6 @@ func (m *Model) isTyping() bool {
 // CloseBoxes closes the dialog, the menu and the home screen, unless the user is typing in one.
 func (m *Model) CloseBoxes() {
 	if !m.isTyping() {
-		m.overlay, m.home = nil, nil
+		m.Overlay, m.Home = nil, nil
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"raftviz/cluster/endpoint"
 	"raftviz/cluster/session"
 	"raftviz/cluster/transcript"
 	"raftviz/cluster/view"
@@ -31,12 +32,15 @@ func startHTTPFlow(t *testing.T) *httpFlow {
 		t.Fatal(err)
 	}
 	m := newModel(session.New(""), grid.Plain(), "cluster seed=1", "settle", "until leader != 0", "settle")
-	m.usePorts(&httpPorts{ports})
+	listen := func(string, func(view.NodeID) int, ...view.NodeID) (endpoint.Ports, error) { return ports, nil }
+	if err := m.tools.equip(m, Options{Tools: TestTools, HTTP: "127.0.0.1:0", Features: Features{Listen: listen}}); err != nil {
+		t.Fatal(err)
+	}
 	m.maxWait = screentest.WaitLimit
 	fl := flowOf(t, m)
-	m.serve(fl.Send)
+	m.tools.start(m, fl.Send)
 	t.Cleanup(func() {
-		if err := m.closePorts(); err != nil {
+		if err := m.tools.close(); err != nil {
 			t.Error(err)
 		}
 	})
@@ -109,7 +113,7 @@ func TestFlowHTTPRequestsRunAsCommands(t *testing.T) {
 	s.checkAnswer(s.request(1, "GET", "/x", ""), "200 1")
 	s.checkAnswer(s.request(1, "GET", "/colour", ""), `200 it's blue # \`)
 	m := s.quit()
-	file, err := m.engine.Saved()
+	file, err := m.Engine.Saved()
 	if err != nil || !strings.Contains(file, "\nput /x 1 via 2\n") || !strings.Contains(file, " via 3 nowait\n") {
 		t.Errorf("the saved session does not have the client's put (%v):\n%s", err, file)
 	}
@@ -150,7 +154,7 @@ func TestFlowAnAddedNodeServesHTTP(t *testing.T) {
 	s.checkAnswer(s.request(3, "POST", "/4", ""), "204")
 	s.Press("S")
 	s.WaitFor("n3 hears that n4 acknowledges")
-	for end := time.Now().Add(screentest.WaitLimit); s.ports.Address(4) == ""; time.Sleep(clientPoll) {
+	for end := time.Now().Add(screentest.WaitLimit); s.ports.Address(4) == ""; time.Sleep(20 * time.Millisecond) {
 		if time.Now().After(end) {
 			t.Fatal("n4 has no HTTP address")
 		}
@@ -177,7 +181,7 @@ func TestWrongHTTPAddressesAreRefused(t *testing.T) {
 		"127.0.0.1:65536":     `http: "127.0.0.1:65536" is not an address; write HOST:PORT, like 127.0.0.1:12380`,
 		taken.Addr().String(): "http: n1 cannot listen at " + taken.Addr().String() + ": address already in use; stop the program that uses this port, or give another one",
 	} {
-		_, err := Options{Role: localUser{}, Features: allFeatures, HTTP: address, UsualHTTP: "127.0.0.1:12380"}.model()
+		_, err := equippedModel(Options{Role: localUser{}, Features: allFeatures, HTTP: address, UsualHTTP: "127.0.0.1:12380"})
 		if err == nil || err.Error() != want || exitStatus(err) != transcript.ExitWrong {
 			t.Errorf("for the address %s the error is %v, want %s", address, err, want)
 		}

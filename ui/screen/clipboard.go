@@ -16,13 +16,13 @@ import (
 
 // This file copies texts to the clipboard, and handles texts that the user pastes.
 
-// copy copies a text to the system's clipboard in the background. If that fails or takes too long, the
+// CopyText copies a text to the system's clipboard in the background. If that fails or takes too long, the
 // terminal gets this text and all later ones.
-func (m *Model) copy(text string) {
+func (m *Model) CopyText(text string) {
 	write := m.clipboard
 	report := func(note string, failed bool) {
 		m.Status.Show(frame.Status{Note: note, Error: failed})
-		if p, ok := m.overlay.(interface{ noteCopy(string) }); ok { // a pager can cover the status
+		if p, ok := m.Overlay.(interface{ noteCopy(string) }); ok { // a pager can cover the status
 			p.noteCopy(note)
 		}
 	}
@@ -37,7 +37,7 @@ func (m *Model) copy(text string) {
 	}
 	written := make(chan error, 1)
 	go func() {
-		defer m.crash.Guard()
+		defer m.Crash.Guard()
 		written <- write(text)
 	}()
 	m.Async(func() tea.Msg {
@@ -48,12 +48,12 @@ func (m *Model) copy(text string) {
 			}
 		case <-time.After(clipboardLimit):
 		}
-		if inPage {
+		if InPage {
 			return func() { report(m.T("not copied: the browser does not allow it"), true) }
 		}
 		return func() {
 			m.clipboard = nil
-			m.copy(text)
+			m.CopyText(text)
 		}
 	})
 }
@@ -88,7 +88,7 @@ func copyAdvice(m *Model) string {
 // Several lines are several commands. Nothing runs before the user has seen it and has pressed a key.
 func (m *Model) paste(k tea.KeyMsg) {
 	text, p := string(k.Runes), (*promptLine)(nil)
-	if p, _ = m.overlay.(*promptLine); p != nil {
+	if p, _ = m.Overlay.(*promptLine); p != nil {
 		typed, at := []rune(p.Input.Value()), p.Input.Position()
 		text = string(typed[:at]) + text + string(typed[at:])
 	}
@@ -97,9 +97,9 @@ func (m *Model) paste(k tea.KeyMsg) {
 	case len(lines) > 1:
 		m.OpenMenu(Menu{Title: m.F("run %d pasted lines?", len(lines)), Items: func(m *Model) []Item { return pastedItems(m, lines) }})
 	case p != nil:
-		p.key(m, k)
+		p.Press(m, k)
 	case len(lines) == 1:
-		m.openPrompt(lines[0])
+		m.OpenPrompt(lines[0])
 	default:
 		m.Status.ShowError(m.T("the pasted text has no command"))
 	}
@@ -107,14 +107,14 @@ func (m *Model) paste(k tea.KeyMsg) {
 
 // takesPastedCommands reports whether the cluster has started, and no menu, form or text covers the screen.
 func (m *Model) takesPastedCommands() bool {
-	hasNoDialog := m.overlay == nil || m.overlay == overlay(m.home) || m.commandPrompt() != nil
+	hasNoDialog := m.Overlay == nil || m.Overlay == Overlay(m.Home) || m.commandPrompt() != nil
 	return m.Viewer.Len() > 0 && hasNoDialog
 }
 
 // pastedLink returns the fragment of a link that the user has pasted, unless it is a part of what they type.
 func (m *Model) pastedLink(k tea.KeyMsg) (fragment string, ok bool) {
-	_, fillsForm := m.overlay.(*form)
-	p, hasPrompt := m.overlay.(*promptLine)
+	_, fillsForm := m.Overlay.(*form)
+	p, hasPrompt := m.Overlay.(*promptLine)
 	types := fillsForm || hasPrompt && p.Input.Value() != ""
 	if !k.Paste || types || !m.role.Rights().links {
 		return "", false
@@ -137,7 +137,7 @@ func pastedItems(m *Model, lines []string) []Item {
 	items := make([]Item, len(lines))
 	for i, line := range lines {
 		items[i] = Item{Does: line, About: m.T("runs this line and the lines after it, up to the first error"), Act: func(m *Model) {
-			m.inTurn(func(m *Model) { m.runScript(lines[i:], false) })
+			m.InTurn(func(m *Model) { m.runScript(lines[i:], false) })
 		}}
 	}
 	return items

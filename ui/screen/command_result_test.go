@@ -45,14 +45,14 @@ func openOptions(t *testing.T, o Options) *screen {
 }
 
 // enter runs a line as the prompt does.
-func (s *screen) enter(line string) { s.Send(func() { newShell(s.M).run(line) }) }
+func (s *screen) enter(line string) { s.Send(func() { NewShell(s.M).run(line) }) }
 
 // offersToRead fails unless the screen or its dialog has each line of a text.
 func (s *screen) offersToRead(text string) {
 	s.T.Helper()
 	unwrapped := func(text string) string { return strings.Join(strings.Fields(strings.ReplaceAll(text, "│", "")), "") }
 	visible := s.M.View()
-	if p, ok := s.M.overlay.(interface{ Plain() string }); ok { // any kind of pager
+	if p, ok := s.M.Overlay.(interface{ Plain() string }); ok { // any kind of pager
 		visible += p.Plain() + s.M.Status.Current().Note
 	}
 	for line := range strings.Lines(text) {
@@ -101,15 +101,15 @@ func TestAResultReachesTheUser(t *testing.T) {
 			for range 50 {
 				t.Log(line)
 				s.enter(line)
-				for _, text := range resultsOf(s.M, s.M.engine.Last()) {
+				for _, text := range resultsOf(s.M, s.M.Engine.Last()) {
 					s.offersToRead(text)
 				}
-				s.M.overlay = nil
+				s.M.Overlay = nil
 				s.Press(fmt.Sprint(1 + d(9)))
 				_, _ = unseen.Do(line)
 				line = d.One(d.Action(), d.Action(), d.Line(isQuick), d.One("undo", "redo", "back 5", "get x", "fail-disk 2 at save-wal"))
 			}
-			got, err := s.M.engine.Saved()
+			got, err := s.M.Engine.Saved()
 			if want, _ := unseen.Saved(); got != want || err != nil {
 				t.Errorf("the screen has saved (%v)\n%s\nwant\n%s", err, got, want)
 			}
@@ -151,7 +151,7 @@ func TestASavedSessionOpensWholeAtTheStart(t *testing.T) {
 	for _, line := range labtest.Lines("settle; campaign 1; settle; isolate 3; put x 1; settle; crash 3; restart 3 alone; campaign 3; settle; note the end") {
 		s.enter(line)
 	}
-	saved, err := s.M.engine.Saved()
+	saved, err := s.M.Engine.Saved()
 	if again := openNarrated(t, saved); err != nil || again.M.Viewer.At() != s.M.Viewer.At() || violation(&again.M.Viewer) == nil {
 		t.Errorf("the session ends at step %d (%v), want %d after a violation", again.M.Viewer.At(), err, s.M.Viewer.At())
 	}
@@ -159,7 +159,7 @@ func TestASavedSessionOpensWholeAtTheStart(t *testing.T) {
 
 func TestAFollowerRepeatsOnlyTheStepsOfAStoppedCommand(t *testing.T) {
 	s := open(t, 80, 24, "cluster", "breakpoint election", "run 100")
-	if err := s.M.engine.Last().Err; !errors.As(err, new(*session.Break)) {
+	if err := s.M.Engine.Last().Err; !errors.As(err, new(*session.Break)) {
 		t.Fatalf("run ends with %v, want the breakpoint", err)
 	}
 	if again := open(t, 80, 24, append([]string{"cluster"}, s.M.Viewer.State().Commands...)...); again.M.Viewer.At() != s.M.Viewer.At() {
@@ -172,11 +172,11 @@ func TestTheScreenSaysWhatADataDirectoryKeeps(t *testing.T) {
 	o := Options{Role: localUser{}, DataDir: "data"}
 	s := openOptions(t, o)
 	for _, line := range []string{"cluster seed=2", "crash 1", "fork"} {
-		if s.Do("branch main", "goto newest", "step 3", "back"); s.M.hasWork() {
+		if s.Do("branch main", "goto newest", "step 3", "back"); s.M.HasWork() {
 			t.Error("the first branch counts as unsaved")
 		}
 		s.Do(line)
-		if s.offersToRead("data does not keep this branch"); !s.M.hasWork() {
+		if s.offersToRead("data does not keep this branch"); !s.M.HasWork() {
 			t.Errorf("after %s, the program would end without a question", line)
 		}
 	}

@@ -35,7 +35,7 @@ const mixed = "abc鍵🌍"
 
 // runLine runs a line without typing it.
 func (s *screen) runLine(line string) {
-	s.M.overlay = nil
+	s.M.Overlay = nil
 	s.Send(func() { s.M.Run(line) })
 }
 
@@ -44,7 +44,7 @@ var lookingKeys = []string{"up", "enter", "esc", "down", "enter", "esc", "F", "e
 
 // leavesView reports whether a key is an esc that has nothing to close.
 func (s *screen) leavesView(k tea.KeyMsg) bool {
-	return k.Type == tea.KeyEsc && s.M.overlay == nil && s.M.Viewer.Found() == nil
+	return k.Type == tea.KeyEsc && s.M.Overlay == nil && s.M.Viewer.Found() == nil
 }
 
 // needsAllData reports whether a command replays the lab, reads a WAL or prints whole values for its output.
@@ -159,7 +159,7 @@ func TestTheClipboardGetsAWholeValue(t *testing.T) {
 	s := open(t, 120, 40, "cluster seed=1", "until leader != 0", "put x "+value, "settle")
 	s.Press("6", "down", "enter")
 	s.Shows("v…")
-	if text := s.M.overlay.(*pager).Plain(); !strings.Contains(text, value) {
+	if text := s.M.Overlay.(*Pager).Plain(); !strings.Contains(text, value) {
 		t.Errorf("the clipboard gets %d bytes without the value", len(text))
 	}
 }
@@ -222,7 +222,7 @@ func liveWithLeader(b *testing.B) *screen {
 		b.Fatal(err)
 	}
 	b.Cleanup(func() { _ = c.Close() })
-	m, err := Options{Role: localUser{}, Live: &Live{Session: session.Live(c.Lab())}}.model()
+	m, err := equippedModel(Options{Role: localUser{}, Live: &Live{Session: session.Live(c.Lab())}})
 	if err != nil {
 		b.Fatal(err)
 	}

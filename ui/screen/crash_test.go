@@ -29,7 +29,7 @@ func runModel(t *testing.T, m *Model, keys string) error {
 	defer cancel()
 	in, keyboard := io.Pipe()
 	defer keyboard.Close()
-	m.width, m.height = 80, 24
+	m.Width, m.Height = 80, 24
 	if keys != "" {
 		go func() { _, _ = io.WriteString(keyboard, keys) }()
 	}
@@ -38,17 +38,17 @@ func runModel(t *testing.T, m *Model, keys string) error {
 
 // faulty is an overlay that panics: in Update if inKey is set, in View if inShow is set.
 type faulty struct {
-	overlay
+	Overlay
 	inKey, inShow bool
 }
 
-func (f faulty) key(*Model, tea.KeyMsg) {
+func (f faulty) Press(*Model, tea.KeyMsg) {
 	if f.inKey {
 		panic("a bug in Update")
 	}
 }
 
-func (f faulty) show(*Model, *frame.Frame) {
+func (f faulty) Show(*Model, *frame.Frame) {
 	if f.inShow {
 		panic("a bug in View")
 	}
@@ -56,13 +56,13 @@ func (f faulty) show(*Model, *frame.Frame) {
 
 func TestAPanicLeavesAStackTraceAndStatus70(t *testing.T) {
 	for name, prepare := range map[string]func(*Model){
-		"a bug in a command": func(m *Model) { m.engine = cmdrunner.New(broken{Session: session.New("")}, yield) },
-		"a bug in Update":    func(m *Model) { m.overlay = faulty{inKey: true} },
-		"a bug in View":      func(m *Model) { m.overlay = faulty{inShow: true} },
+		"a bug in a command": func(m *Model) { m.Engine = cmdrunner.New(broken{Session: session.New("")}, yield) },
+		"a bug in Update":    func(m *Model) { m.Overlay = faulty{inKey: true} },
+		"a bug in View":      func(m *Model) { m.Overlay = faulty{inShow: true} },
 	} {
 		t.Run(name, func(t *testing.T) {
-			m := newModel(session.New(""), grid.Plain(), "cluster")
-			defer func() { _ = m.engine.Close() }()
+			m := modelWithTools(session.New(""), grid.Plain(), "cluster")
+			defer func() { _ = m.Engine.Close() }()
 			prepare(m)
 			err := runModel(t, m, "x")
 			var exit *ExitError
@@ -81,7 +81,7 @@ func TestAPanicLeavesAStackTraceAndStatus70(t *testing.T) {
 func TestAPanicSavesEachUnsavedBranch(t *testing.T) {
 	s := withFlags(t)
 	s.Do("run 30", "put first 1", "goto 200", "put second 2")
-	s.M.overlay = faulty{inKey: true}
+	s.M.Overlay = faulty{inKey: true}
 	if err := runModel(t, s.M, "x"); err == nil {
 		t.Fatal("nothing has panicked")
 	}

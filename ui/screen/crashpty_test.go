@@ -41,15 +41,15 @@ func (p *panicking) Watch(f func(step int) error) {
 
 // bugKeys returns keys that make the program panic: F5 in Update, F6 in View, F7 in a command of
 // Bubble Tea, F8 in a command of a batch, and F9 in the seventh step of a command of the session.
-func bugKeys(p *panicking) []binding {
+func bugKeys(p *panicking) []Binding {
 	bug := func(*Model) { panic("a bug in Update") }
 	cmd := func() tea.Msg { panic("a bug in a Cmd") }
-	key := func(k string, do Action) binding {
-		return binding{id: keyaction.Redraw, keys: []string{k}, does: "break", do: do}
+	key := func(k string, do Action) Binding {
+		return Binding{ID: keyaction.Redraw, keys: []string{k}, Does: "break", Do: do}
 	}
-	return []binding{
+	return []Binding{
 		key("f5", bug),
-		key("f6", func(m *Model) { m.overlay = faulty{inShow: true} }),
+		key("f6", func(m *Model) { m.Overlay = faulty{inShow: true} }),
 		key("f7", func(m *Model) { m.Async(cmd) }),
 		key("f8", func(m *Model) {
 			m.Async(tea.Batch(tea.Tick(time.Millisecond, func(time.Time) tea.Msg { return nil }), cmd))

@@ -111,7 +111,7 @@ func TestAFilterWorksWhileItIsTyped(t *testing.T) {
 		t.Error("the filter shows an event that has only one of its two words")
 	}
 	s.Press("enter")
-	if s.M.overlay != nil || s.M.Viewer.Found() == nil {
+	if s.M.Overlay != nil || s.M.Viewer.Found() == nil {
 		t.Fatal("enter does not keep the filter")
 	}
 	s.Press("/", "backspace", "backspace", "backspace", "backspace", "backspace", "backspace", "esc")
@@ -214,7 +214,7 @@ func TestEventIsInspectedAndCopied(t *testing.T) {
 	s.Press("enter")
 	s.Shows("╭── ticked, step", "esc close", "y copy")
 	s.Press("y")
-	text := s.M.overlay.(*pager).Plain()
+	text := s.M.Overlay.(*Pager).Plain()
 	if want := ansi.SetSystemClipboard(text); !strings.HasSuffix(out.String(), want) || !strings.HasPrefix(want, "\x1b]52;c;") {
 		t.Errorf("the terminal gets %q, want %q at the end", out.String(), want)
 	}
@@ -298,7 +298,7 @@ func TestTabCompletesTheNamesOfBranches(t *testing.T) {
 	s.Do("settle", "goto 3", "fork other-way")
 	for line, want := range map[string]string{"branch o": "branch other-way ", "diff m": "diff main ", "diff main o": "diff main other-way "} {
 		s.Press(":", line, "tab")
-		if got := s.M.overlay.(*promptLine).Input.Value(); got != want {
+		if got := s.M.Overlay.(*promptLine).Input.Value(); got != want {
 			t.Errorf("tab completes %q to %q, want %q", line, got, want)
 		}
 		s.Press("esc")
@@ -317,9 +317,9 @@ func TestThePromptOffersFiles(t *testing.T) {
 	}
 	s := open(t, 120, 40)
 	offered := func(line string) []string {
-		s.M.openPrompt(line)
+		s.M.OpenPrompt(line)
 		var names []string
-		for _, c := range s.M.overlay.(*promptLine).Choices {
+		for _, c := range s.M.Overlay.(*promptLine).Choices {
 			names = append(names, strings.TrimPrefix(c.Text, dir+"/"))
 		}
 		return names
@@ -341,7 +341,7 @@ func TestUpRecallsLinesThatBeginWithTheTypedText(t *testing.T) {
 	s := elected(t, 80, 24)
 	s.Do("tick 1", "put x 1", "tick 2", "put y 2", "tick 2")
 	s.Press(":", "tick", "up")
-	p := s.M.overlay.(*promptLine)
+	p := s.M.Overlay.(*promptLine)
 	for _, want := range []string{"tick 2", "tick 1", "tick 1"} {
 		if got := p.Input.Value(); got != want {
 			t.Fatalf("up recalls %q, want %q", got, want)

@@ -128,11 +128,11 @@ func TestEveryKindOfEventIsShownEverywhere(t *testing.T) {
 	for _, l := range labtest.Sample([]lang.Language{lang.Chinese, lang.English}, 2) {
 		t.Run(fmt.Sprint(l), func(t *testing.T) {
 			frametest.Speak(t, l)
-			m := newModel(session.Live(lab), grid.Plain())
+			m := modelWithTools(session.Live(lab), grid.Plain())
 			m.Language = l
 			m.mode = &liveMode{Live: &Live{About: "n2 of 2"}}
 			m.Update(tea.WindowSizeMsg{Width: 120, Height: 40})
-			m.Update(func() { m.mode.(*liveMode).polled(m, m.engine.Snapshot()) })
+			m.Update(func() { m.mode.(*liveMode).polled(m, m.Engine.Snapshot()) })
 			for _, text := range []string{"x", "kind:MsgApp", "#1", "key:x", "term:1", "kind:message n1"} {
 				f, err := filter.Parse(text)
 				if err != nil {
@@ -158,7 +158,7 @@ func TestEveryKindOfEventIsShownEverywhere(t *testing.T) {
 				}
 				inspect.Describe(f, frame.Item{Kind: frame.Moment, Step: at})
 				for p := range frame.Pages {
-					if m.showView(p); m.View() == "" {
+					if m.ShowView(p); m.View() == "" {
 						t.Errorf("the view %v of step %d is empty", p, at)
 					}
 				}

@@ -158,7 +158,7 @@ func TestEachSentenceAppearsWhenThePictureShowsIt(t *testing.T) {
 			3: !v.Node(1).Up && v.Node(2).Up && v.Leader() == 0 && strings.HasSuffix(note, "n2 restarted without x=1."),
 			4: v.Leader() == 3 && strings.HasSuffix(note, "n3 leads now, and x=1 is gone."),
 		}
-		if !isShown[len(told)] || s.M.cutsStatus() {
+		if !isShown[len(told)] || s.M.CutsStatus() {
 			t.Errorf("text %d does not fit the picture:\n%s", len(told), s.M.View())
 		}
 	}

@@ -9,18 +9,24 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
+	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/code/nodecode"
+	"raftviz/ui/screen/keyaction"
 	"raftviz/ui/screen/player"
+	"raftviz/ui/screen/status"
+	"raftviz/ui/screen/viewer"
 )
 
-// exploredRun is a run that the command "explore" or "can" has found. A narrator tells its steps, in every mode.
-type exploredRun struct {
-	lab *cluster.Lab
+// FoundRun is a run that the command "explore" or "can" has found. A narrator tells its steps, in every mode.
+type FoundRun struct {
+	Lab *cluster.Lab
 	// The narrator says opening at the step begin, and result at the step end.
-	begin, end      int
-	opening, result string
+	Begin, End      int
+	Opening, Result string
 	// story has the sentences between these. If it is nil, the narrator tells each step.
 	story []toldAt
 	// skipsWait is set if ticks at the end only wait for a recovery.
@@ -28,7 +34,7 @@ type exploredRun struct {
 	// ofProgram is set for a run of the user's program. It has a step for each statement, so it plays fast.
 	ofProgram bool
 	// askedAt is set if the run answers the question "what breaks?".
-	askedAt *loopPlace
+	askedAt *LoopPlace
 	// said is the last sentence, and saidAt the step at which it was new.
 	said   string
 	saidAt int
@@ -43,64 +49,64 @@ type toldAt struct {
 // playFinding plays the run that "explore" has just found, from its beginning.
 func (m *Model) playFinding(out Outcome) {
 	if found, _ := out.Output.(session.Explored); found.Story != nil {
-		m.playStory(found, nil)
+		m.PlayStory(found, nil)
 		return
 	}
-	m.playRun(&exploredRun{
-		lab: out.Lab, end: m.Viewer.At(), skipsWait: true, result: strings.TrimSpace(m.Say(out.Output)),
-		opening: m.F("raftviz has found a problem, and plays its %s from the beginning.", m.Status.Steps(m.Viewer.At())),
+	m.PlayRun(&FoundRun{
+		Lab: out.Lab, End: m.Viewer.At(), skipsWait: true, Result: strings.TrimSpace(m.Say(out.Output)),
+		Opening: m.F("raftviz has found a problem, and plays its %s from the beginning.", m.Status.Steps(m.Viewer.At())),
 	})
 }
 
-// playRun goes to the beginning of a run, and plays it.
-func (m *Model) playRun(found *exploredRun) {
-	m.Begin(fmt.Sprintf("goto %d", found.begin), func(out Outcome) {
+// PlayRun goes to the beginning of a run, and plays it.
+func (m *Model) PlayRun(found *FoundRun) {
+	m.Begin(fmt.Sprintf("goto %d", found.Begin), func(out Outcome) {
 		if out.Err != nil {
 			m.Fail(out, 0)
 			return
 		}
 		m.explored = found
 		m.startPlaying()
-		m.tell(m.Viewer.At())
+		m.Tell(m.Viewer.At())
 		m.scheduleSteps()
 	})
 }
 
-// showsFinding reports whether the shown step belongs to the last run that "explore" has found.
-func (m *Model) showsFinding() bool {
-	return m.explored != nil && m.Viewer.Lab() == m.explored.lab && m.Viewer.At() <= m.explored.end
+// ShowsFinding reports whether the shown step belongs to the last run that "explore" has found.
+func (m *Model) ShowsFinding() bool {
+	return m.explored != nil && m.Viewer.Lab() == m.explored.Lab && m.Viewer.At() <= m.explored.End
 }
 
 // tell shows the sentence for the shown step in the status row.
-func (f *exploredRun) tell(m *Model) {
+func (f *FoundRun) tell(m *Model) {
 	if m.Player.On() && f.skipsWait && f.waitsInVain(m) {
 		m.Pause()
-		m.Begin(fmt.Sprintf("goto %d", f.end), func(Outcome) { f.tell(m) })
+		m.Begin(fmt.Sprintf("goto %d", f.End), func(Outcome) { f.tell(m) })
 		return
 	}
 	text := f.sentence(m)
 	if text != f.said {
 		f.said, f.saidAt = text, m.Viewer.At()
 	}
-	if m.Viewer.At() == f.end {
+	if m.Viewer.At() == f.End {
 		text += m.afterRun()
 	}
 	m.Status.Explain(text)
 }
 
 // sentence returns what the narrator says at the shown step. A mistake of a node comes before the usual story.
-func (f *exploredRun) sentence(m *Model) string {
+func (f *FoundRun) sentence(m *Model) string {
 	events := m.Viewer.Step(m.Viewer.At()).Events
 	isMistake := func(e view.Event) bool {
 		return slices.Contains([]view.EventKind{view.RuleBroken, view.LoopChanged, view.Breached, view.Omitted, view.Deviated, view.Violated}, e.Kind)
 	}
 	switch i := slices.IndexFunc(events, isMistake); {
-	case m.Viewer.At() == f.end && f.story != nil:
-		return f.result
-	case m.Viewer.At() == f.end:
-		return m.asSentence(f.result)
-	case m.Viewer.At() == f.begin:
-		return f.opening
+	case m.Viewer.At() == f.End && f.story != nil:
+		return f.Result
+	case m.Viewer.At() == f.End:
+		return m.AsSentence(f.Result)
+	case m.Viewer.At() == f.Begin:
+		return f.Opening
 	case f.story != nil && m.Player.On():
 		return f.toldSoFar(m.Viewer.At())
 	case i >= 0:
@@ -110,8 +116,8 @@ func (f *exploredRun) sentence(m *Model) string {
 }
 
 // toldSoFar returns the newest sentence of the story at a step, or the opening.
-func (f *exploredRun) toldSoFar(step int) string {
-	text := f.opening
+func (f *FoundRun) toldSoFar(step int) string {
+	text := f.Opening
 	for _, sentence := range f.story {
 		if sentence.step <= step {
 			text = sentence.text
@@ -120,8 +126,8 @@ func (f *exploredRun) toldSoFar(step int) string {
 	return text
 }
 
-// asSentence ends a text with a full stop, unless it ends with a question of raft.
-func (m *Model) asSentence(text string) string {
+// AsSentence ends a text with a full stop, unless it ends with a question of raft.
+func (m *Model) AsSentence(text string) string {
 	if strings.HasSuffix(text, "?") {
 		return text
 	}
@@ -132,11 +138,11 @@ func (m *Model) asSentence(text string) string {
 const waitTicks = 2
 
 // waitsInVain reports whether the rest of the run only waits for a recovery that does not come.
-func (f *exploredRun) waitsInVain(m *Model) bool {
-	now, end := m.Viewer.Step(m.Viewer.At()), m.Viewer.Step(f.end)
+func (f *FoundRun) waitsInVain(m *Model) bool {
+	now, end := m.Viewer.Step(m.Viewer.At()), m.Viewer.Step(f.End)
 	running := m.Viewer.State().Line(int(now.Command)).Spec
 	waits := running.Does(command.RunsTicks) || f.ofProgram && end.Tick-now.Tick > waitTicks
-	if now.Command != end.Command || m.Viewer.At() == f.end || !waits {
+	if now.Command != end.Command || m.Viewer.At() == f.End || !waits {
 		return false
 	}
 	begin := m.Viewer.At()
@@ -147,7 +153,7 @@ func (f *exploredRun) waitsInVain(m *Model) bool {
 }
 
 // stay returns how long the player shows a step, 0 for the usual time. It gives time to read each new sentence.
-func (f *exploredRun) stay(m *Model) time.Duration {
+func (f *FoundRun) stay(m *Model) time.Duration {
 	if m.Viewer.At() != f.saidAt && f.ofProgram {
 		return player.Frame
 	}
@@ -168,10 +174,10 @@ func (f *exploredRun) stay(m *Model) time.Duration {
 const programPlaying, programReading = 5 * time.Second, 10 * time.Second
 
 // pauses returns the number of sentences before the harm, with the opening.
-func (f *exploredRun) pauses() int {
+func (f *FoundRun) pauses() int {
 	count := 1
 	for _, sentence := range f.story {
-		if sentence.step < f.end {
+		if sentence.step < f.End {
 			count++
 		}
 	}
@@ -179,13 +185,131 @@ func (f *exploredRun) pauses() int {
 }
 
 // stride returns the number of steps for one frame of a program's run. It stops at each sentence. usual is that of the player.
-func (f *exploredRun) stride(at, usual int) int {
+func (f *FoundRun) stride(at, usual int) int {
 	const frames = int(programPlaying / player.Frame)
-	next := min(at+max(usual, (f.end-f.begin)/frames+1), f.end)
+	next := min(at+max(usual, (f.End-f.Begin)/frames+1), f.End)
 	for _, sentence := range f.story {
 		if sentence.step > at {
 			next = min(next, sentence.step)
 		}
 	}
 	return max(next-at, 1)
+}
+
+// WhatBreaksLine has as many runs as one processor makes in two seconds. Each harm of the 120 orders of the five main
+// calls occurs in the first half of them.
+const WhatBreaksLine = "explore runs=100"
+
+// LoopPlace is where the user has asked the question "what breaks?".
+type LoopPlace struct {
+	branch    string
+	selection viewer.Selection
+	nodes     int
+	// found is the branch of the answer.
+	found string
+}
+
+// PlaceOfQuestion returns the place to which the user returns after the answer.
+func PlaceOfQuestion(m *Model) *LoopPlace {
+	return &LoopPlace{branch: m.Viewer.State().Branch.Name, selection: m.Viewer.Selection(), nodes: m.Viewer.Lab().Settings().Nodes}
+}
+
+// searchesProgram reports whether a key asks the question about the user's program. It then works in each view.
+func (m *Model) searchesProgram(b *Binding) bool {
+	return b.ID == keyaction.WhatBreaks && m.Viewer.RunsProgram()
+}
+
+func whyNothingToSearch(m *Model) string { return Unless(m.Viewer.RunsProgram(), whyNoOwnLoop(m)) }
+
+// AfterMistake returns a text after a sentence that names the calls of a mistake, as the code pane has them.
+func (m *Model) AfterMistake(answer session.Explored, text string) string {
+	switch mistake := answer.Mistake; {
+	case mistake.Needed == view.NoStage:
+		return text
+	case mistake.Early == view.NoStage:
+		return m.F("The loop lacks %s. %s", nodecode.CallOf(mistake.Needed), text)
+	default:
+		return m.F("The loop calls %s before %s. %s", nodecode.CallOf(mistake.Early), nodecode.CallOf(mistake.Needed), text)
+	}
+}
+
+// PlayStory plays the run that the search has found, and tells its story. from is nil unless the key has asked about a loop.
+func (m *Model) PlayStory(answer session.Explored, from *LoopPlace) {
+	run := &FoundRun{Lab: m.Viewer.Lab(), End: m.Viewer.At(), skipsWait: true, askedAt: from, ofProgram: answer.Title != ""}
+	all := say.Sayer(answer.Harm)
+	if answer.Story != nil { // a broken rule has none, so the narrator tells its steps
+		sentences := answer.Story.Sentences
+		all, run.Begin = sentences[0], m.beforeCommandOf(sentences[0].From)
+		for i, sentence := range sentences {
+			run.story = append(run.story, toldAt{sentence.Step, status.OneLine(m.Say(sentence))})
+			if i > 0 {
+				all = say.New("%s %s", all, sentence)
+			}
+		}
+	}
+	run.Opening, run.Result = m.opening(answer, from), m.AfterMistake(answer, status.OneLine(m.Say(all)))
+	if from != nil {
+		from.found = m.Viewer.State().Branch.Name
+		for p := range frame.Panes {
+			m.Viewer.Deselect(p)
+		}
+		m.Viewer.ShowPage(frame.ClusterPage, false)
+	}
+	m.PlayRun(run)
+}
+
+// opening returns the sentences before a story. They say if the run has another cluster than the user.
+func (m *Model) opening(answer session.Explored, from *LoopPlace) string {
+	switch nodes := m.Viewer.Lab().Settings().Nodes; {
+	case answer.Title != "":
+		return m.F("Found: %s. raftviz plays the run.", answer.Title)
+	case from != nil && from.nodes != nodes:
+		return m.AfterMistake(answer, m.Plural(nodes, "This does harm in a cluster of only 1 node:", "This does harm in a cluster of %d nodes:"))
+	}
+	return m.AfterMistake(answer, m.T("Watch what this can lead to:"))
+}
+
+// beforeCommandOf returns the step before the command that has made a step.
+func (m *Model) beforeCommandOf(step int) int {
+	step = min(step, m.Viewer.At()) // the replay of a program can be shorter than its run
+	for command := m.Viewer.Step(step).Command; step > m.Viewer.Oldest() && m.Viewer.Step(step).Command == command; {
+		step--
+	}
+	return step
+}
+
+// ShowsHarm reports whether the screen shows the branch with which the question was answered.
+func (m *Model) ShowsHarm() bool {
+	return m.explored != nil && m.explored.askedAt != nil && m.Viewer.State().Branch.Name == m.explored.askedAt.found
+}
+
+// returnToLoop goes back to where the user has asked. It deletes the branch of the answer, unless they have worked on it.
+// Otherwise a few questions would use up the branches of a guest.
+func returnToLoop(m *Model) {
+	if m.Status.Refuse(WhyBusy(m)) {
+		return
+	}
+	run, found := m.explored, m.Viewer.State().Branch.Name
+	lines := []string{"branch " + run.askedAt.branch}
+	hasChild := slices.ContainsFunc(m.Viewer.State().Branches, func(b session.Branch) bool { return b.Parent == found })
+	isUnchanged := m.Viewer.Lab() == run.Lab && m.Viewer.Newest() == run.End
+	if isUnchanged && !hasChild {
+		lines = append(lines, "delete-branch "+found)
+	}
+	m.Pause()
+	m.explored = nil
+	m.WaitLonger()
+	m.RunThrough(lines, func() {
+		m.Viewer.Restore(run.askedAt.selection)
+		m.Status.ShowNote(run.Result)
+		m.makeRoomForLoop() // the screen can have become smaller
+	})
+}
+
+// afterRun says what the user can do at the end of a run that was found.
+func (m *Model) afterRun() string {
+	if m.ShowsHarm() {
+		return "" // the bottom line has the key, and the harm needs the rows
+	}
+	return " " + m.F("This is the end: %s and then %s play it from the start.", m.Keys.Of(keyaction.FirstStep), m.Keys.Of(keyaction.Play))
 }

@@ -55,7 +55,7 @@ func TestTheRunOfAProgramReachesItsHarmWithinTwentySeconds(t *testing.T) {
 	m := open(t, 80, 24, "cluster", "run 60").M
 	long := strings.Repeat("word ", 60)
 	story := []toldAt{{101, "first " + long}, {102, "second " + long}, {m.Viewer.At(), "harm"}}
-	m.playRun(&exploredRun{lab: m.Viewer.Lab(), end: m.Viewer.At(), ofProgram: true, opening: long, story: story, result: "harm"})
+	m.PlayRun(&FoundRun{Lab: m.Viewer.Lab(), End: m.Viewer.At(), ofProgram: true, Opening: long, story: story, Result: "harm"})
 	var took time.Duration
 	var notes string
 	for m.Player.On() {

@@ -26,7 +26,7 @@ type viewReader struct {
 }
 
 func readView(s *screen) *viewReader {
-	r := &viewReader{Frame: s.M.drawn(), rows: strings.Split(s.M.View(), "\n"), layout: s.M.Layout()}
+	r := &viewReader{Frame: s.M.Drawn(), rows: strings.Split(s.M.View(), "\n"), layout: s.M.Layout()}
 	r.plan, _ = ringlayout.Fit(r.layout.Ring)
 	return r
 }

@@ -31,7 +31,7 @@ func flowOf(t *testing.T, m *Model) *flow {
 // startFlow returns a flow with a cluster that n3 leads, in which nothing is pending.
 func startFlow(t *testing.T) *flow {
 	t.Helper()
-	m := newModel(session.New(""), grid.Plain(), "cluster seed=1", "settle", "until leader != 0", "settle")
+	m := modelWithTools(session.New(""), grid.Plain(), "cluster seed=1", "settle", "until leader != 0", "settle")
 	m.maxWait = screentest.WaitLimit // the next key must not meet a command that still runs
 	fl := flowOf(t, m)
 	fl.WaitFor("45 steps")
@@ -47,7 +47,7 @@ func (fl *flow) quit(texts ...string) *Model {
 	fl.Press("y")
 	fl.WaitForEnd()
 	m := fl.m
-	m.overlay = nil // the question whether to quit
+	m.Overlay = nil // the question whether to quit
 	for _, text := range texts {
 		if got := m.View(); !strings.Contains(got, text) {
 			fl.t.Errorf("the last screen has no %q:\n%s", text, got)

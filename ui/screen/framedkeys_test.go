@@ -12,6 +12,7 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/screen/keyaction"
 	"raftviz/ui/screen/screentest"
 )
 
@@ -60,7 +61,7 @@ func openLive(t *testing.T) *screen {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = c.Close() })
-	m, err := Options{Role: localUser{}, Live: &Live{Session: session.Live(c.Lab())}}.model()
+	m, err := equippedModel(Options{Role: localUser{}, Live: &Live{Session: session.Live(c.Lab())}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -72,7 +73,7 @@ func openLive(t *testing.T) *screen {
 // passTime shows the next steps of a cluster that plays or runs.
 func (s *screen) passTime() {
 	if live, ok := s.M.mode.(*liveMode); ok {
-		s.Send(func() { live.polled(s.M, s.M.engine.Snapshot()) })
+		s.Send(func() { live.polled(s.M, s.M.Engine.Snapshot()) })
 	}
 	if s.M.Player.On() {
 		s.PlayNext()
@@ -119,11 +120,11 @@ func (u *keyUser) fail(format string, args ...any) {
 func (u *keyUser) press(keys string) {
 	u.pressed = append(u.pressed, keys)
 	for i, key := range strings.Fields(keys) {
-		if i == 0 || u.M.overlay != nil {
+		if i == 0 || u.M.Overlay != nil {
 			u.Press(strings.Replace(key, "space", " ", 1))
 		}
 	}
-	u.M.overlay = nil
+	u.M.Overlay = nil
 }
 
 func (u *keyUser) act() {
@@ -131,7 +132,7 @@ func (u *keyUser) act() {
 	if u.passTime(); u.M.Viewer.Playing() && u.M.Viewer.Selected() != framed {
 		u.fail("the frame has left %v while the cluster plays", framed)
 	}
-	u.M.overlay = nil
+	u.M.Overlay = nil
 	switch {
 	case u.IntN(2) == 0:
 		u.press(otherKeys[u.IntN(len(otherKeys))])
@@ -187,10 +188,10 @@ func (u *keyUser) targetOf(keys string) view.NodeID {
 // nodeOfRow returns the node that a row of the menu of members names. That is the framed node if the row can act on it.
 func (u *keyUser) nodeOfRow(key string) view.NodeID {
 	hasKey := func(it Item) bool { return it.Key == key }
-	if own := changesOf(u.M, u.M.Viewer.Selected()); own[slices.IndexFunc(own, hasKey)].disabled == "" {
+	if own := u.M.Keys.Row(keyaction.Members).items(u.M); own[slices.IndexFunc(own, hasKey)].Disabled == "" {
 		return u.M.Viewer.Selected()
 	}
-	rows := memberItems(u.M)
+	rows := menuOf(u.M, keyaction.Members)
 	words := strings.Fields(rows[slices.IndexFunc(rows, hasKey)].Does)
 	return u.M.Viewer.View().Where(func(n *view.Node) bool { return slices.Contains(words, u.M.Frame().Node(n.ID)) })[0]
 }
@@ -200,24 +201,24 @@ func (u *keyUser) tapNode() {
 	nodes := u.M.Viewer.View().Nodes
 	id := nodes[u.IntN(len(nodes))].ID
 	u.pressed = append(u.pressed, "tap "+id.String())
-	u.Send(func() { nodeMenu(u.M, id).Act(u.M) })
+	u.Send(func() { tapNode(u.M, id) })
 	for _, label := range []string{"crash", "restart"} {
 		d := u.M.Frame().Dialog
-		if d != nil && whyNoChange(u.M) == "" && slices.ContainsFunc(d.Menu, func(it frame.MenuItem) bool { return it.Does == label }) {
+		if d != nil && WhyNoChange(u.M) == "" && slices.ContainsFunc(d.Menu, func(it frame.MenuItem) bool { return it.Does == label }) {
 			u.check("", label+" %s", func() { u.tapItems(label) })
 		}
 	}
-	u.M.overlay = nil
+	u.M.Overlay = nil
 }
 
 // check does an action. It must be refused, or run a command for the framed node, or show a recorded step of that node.
 func (u *keyUser) check(keys, line string, do func()) {
 	u.framedNode()
-	framed, before := u.targetOf(keys), u.M.engine.Last()
+	framed, before := u.targetOf(keys), u.M.Engine.Last()
 	want := fmt.Sprintf(line, u.M.Viewer.View().Word(framed))
 	played := u.M.Viewer.Playing()
 	do()
-	out := u.M.engine.Last()
+	out := u.M.Engine.Last()
 	if out == before || out.Text == before.Text && out.Made() == 0 {
 		return
 	}
@@ -232,7 +233,7 @@ func (u *keyUser) check(keys, line string, do func()) {
 		u.fail("the key has run %q, want %q", out.Text, want)
 	}
 	asksLeader := slices.Contains([]string{"promote %s", "remove %s", "transfer %s"}, line)
-	if asksLeader || u.M.mode.Traits().realTime { // in a live cluster, other nodes make steps meanwhile
+	if asksLeader || u.M.mode.Traits().RealTime { // in a live cluster, other nodes make steps meanwhile
 		return
 	}
 	for i := out.First; i < out.Steps; i++ {

@@ -19,7 +19,7 @@ import (
 type Headless struct{ *Model }
 
 // NewHeadless returns a screen of width by height cells. It shows o.Recording, or runs o.Commands in o.Mode on o.Session, which
-// is a new session by default. It also uses o.Appearance, and ignores the other options. The caller must close the screen.
+// is a new session by default. It also uses o.Appearance and o.Tools, and ignores the other options. The caller must close the screen.
 func NewHeadless(o Options, width, height int) (Headless, error) {
 	if width < frame.MinWidth || height < frame.MinHeight || width > frame.MaxWidth || height > frame.MaxHeight {
 		return Headless{}, say.Errorf("a screen of %dx%d is out of range; allowed are %dx%d to %dx%d",
@@ -32,26 +32,29 @@ func NewHeadless(o Options, width, height int) (Headless, error) {
 	if o.Recording != nil {
 		m = o.Recording.model(grid.Plain())
 	}
-	m.width, m.height = width, height
+	if err := m.tools.equip(m, Options{Tools: o.Tools}); err != nil {
+		return Headless{}, err
+	}
+	m.Width, m.Height = width, height
 	m.maxWait = time.Hour // no command runs in the background
 	m.deadline = time.Now().Add(m.maxWait)
 	if err := m.applyAppearance(o.Appearance); err != nil {
 		return Headless{}, err
 	}
-	m.Viewer.BeginRing(o.startsWithNumbers(), o.byTicks)
+	m.Viewer.BeginRing(o.startsWithNumbers(), o.ByTicks)
 	m.start()
 	return Headless{m}, nil
 }
 
 // Close ends the cluster. A Recording stays open.
-func (h Headless) Close() error { return h.engine.Close() }
+func (h Headless) Close() error { return h.Engine.Close() }
 
 // HideKeys leaves out the keys, which a picture on paper does not need.
 func (h Headless) HideKeys() { h.noKeys = true }
 
 // Do runs a command line, and shows its outcome unless there is an error.
 func (h Headless) Do(line string) error {
-	out := h.engine.Run(command.Read(line))
+	out := h.Engine.Run(command.Read(line))
 	if out.Err == nil {
 		h.tellAfterScript(h.showOutcome(out))
 	}
@@ -69,11 +72,11 @@ func (h Headless) RunScript(s *script.Script) error {
 
 // RunScriptUpTo is RunScript for the part of a script that ends with step last.
 func (h Headless) RunScriptUpTo(s *script.Script, last int) error {
-	h.engine.StopAt(last)
+	h.Engine.StopAt(last)
 	if err := h.RunScript(s); !errors.Is(err, cmdrunner.ErrStopped) {
 		return err
 	}
-	h.tellAfterScript(h.showOutcome(h.engine.Run(command.Line{})))
+	h.tellAfterScript(h.showOutcome(h.Engine.Run(command.Line{})))
 	return nil
 }
 
@@ -132,26 +135,26 @@ func (h Headless) Draw() *grid.Grid {
 // Drawn returns the frame as the user would see it after a key, with the places of its items.
 func (h Headless) Drawn() *frame.Frame {
 	h.Draw() // it makes the lookups
-	return h.drawn()
+	return h.Model.Drawn()
 }
 
 // runLines runs the lines of a script, and calls done with the outcome of each.
 func (h Headless) runLines(s *script.Script, options func(remaining []command.Line) []session.Option, done func(out cmdrunner.Outcome, isLast bool)) error {
 	stored := session.StoredIn(s)
-	if err := h.engine.Pin(stored); err != nil {
+	if err := h.Engine.Pin(stored); err != nil {
 		return err
 	}
 	lines := say.Each(s.Lines, func(l script.Line) command.Line { return l.Command.Line() })
 	for i, l := range s.Lines {
-		h.overlay = nil
-		out := h.engine.RunLine(l, options(lines[i:])...)
+		h.Overlay = nil
+		out := h.Engine.RunLine(l, options(lines[i:])...)
 		if err := stored.Ran(l, out.Lab, out.Err); err != nil {
 			return err
 		}
 		done(out, i == len(s.Lines)-1)
 	}
 	if n := len(s.Lines); n > 0 {
-		if err := h.engine.Last().Lab.CheckGiven(); err != nil { // no step has checked the logs
+		if err := h.Engine.Last().Lab.CheckGiven(); err != nil { // no step has checked the logs
 			return &script.Error{Name: s.Name, Line: s.Lines[n-1].Number, Err: err}
 		}
 	}
@@ -164,7 +167,7 @@ func (h Headless) showOutcome(result cmdrunner.Outcome) Outcome {
 	out := h.applyOutcome(result)
 	h.follow(out)
 	h.Status.SetEcho(out.Text)
-	h.report(out, 0)
+	h.Report(out, 0)
 	return out
 }
 

@@ -66,7 +66,7 @@ func TestOneKeyClosesEachPageOfTheHelp(t *testing.T) {
 	for _, key := range []string{"q", "?"} {
 		for _, way := range [][]string{{"?"}, {"?", " "}, {"?", " ", " "}} {
 			s.Press(way...)
-			if s.Press(key); s.M.overlay != nil {
+			if s.Press(key); s.M.Overlay != nil {
 				t.Fatalf("after %q, %s leaves the help open", way, key)
 			}
 		}

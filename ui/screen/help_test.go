@@ -4,11 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"raftviz/cluster/say"
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/pane/signs"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
 	"raftviz/ui/screen/screentest"
@@ -16,7 +14,7 @@ import (
 
 func TestNoTextsOfTheHelpTouch(t *testing.T) {
 	s := open(t, 80, 24, "cluster seed=1", "settle")
-	for _, line := range frametest.Some(t, s.M.helpPage(74).lines) {
+	for _, line := range frametest.Some(t, wholeHelp(s.M)) {
 		for i := 1; i < len(line); i++ {
 			if end := line[i-1].At + grid.Width(line[i-1].Text); line[i-1].Text != "" && end >= line[i].At {
 				t.Errorf("%q touches %q", line[i-1].Text, line[i].Text)
@@ -54,7 +52,7 @@ func TestHelpKnowsTheWordsOfThePrompt(t *testing.T) {
 func TestHelpExplainsTheMarksOfTheLogs(t *testing.T) {
 	s := open(t, 80, 24, "cluster seed=1", "settle", "campaign 1", "settle")
 	s.Press("?", " ", " ")
-	text := s.M.overlay.(*topicPager).Plain()
+	text := s.M.Overlay.(interface{ Plain() string }).Plain()
 	for _, mark := range []string{"\n═══  ║ ", "\nmatch  next "} {
 		if !strings.Contains(text, mark) {
 			t.Errorf("the help does not explain %q", mark)
@@ -83,7 +81,7 @@ func TestASearchInTheHelpFindsTheFirstStep(t *testing.T) {
 func TestHelpExplainsTheSignsOnTheScreenBeforeAllKeys(t *testing.T) {
 	s := open(t, 80, 24)
 	s.Press("?", " ", " ")
-	shown, more, _ := strings.Cut(s.M.overlay.(*topicPager).Plain(), "\nall keys ─")
+	shown, more, _ := strings.Cut(s.M.Overlay.(interface{ Plain() string }).Plain(), "\nall keys ─")
 	if !strings.Contains(shown, "▐2▌") || strings.Contains(shown, "★") || !strings.Contains(more, "\n★ ") {
 		t.Errorf("before all keys, the help has\n%s", shown)
 	}
@@ -173,16 +171,6 @@ func TestHelpExplainsTheSignsAndWordsOfTheScreen(t *testing.T) {
 		s.Press(":help "+asked, "enter")
 		s.Shows(want)
 		s.Press("esc")
-	}
-}
-
-func TestHelpKnowsEachFormOfTheTableOfSigns(t *testing.T) {
-	for _, sign := range signs.Table {
-		for form := range strings.SplitSeq(string(sign.Form), "  ") {
-			if _, paragraphs := findTerm(form); !strings.Contains(strings.Join(say.Each(paragraphs, say.English), " "), string(sign.Means)) {
-				t.Errorf("help %s does not say %q", form, sign.Means)
-			}
-		}
 	}
 }
 

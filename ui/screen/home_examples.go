@@ -13,22 +13,22 @@ import (
 	"raftviz/ui/screen/player"
 )
 
-// example is a short script that the screen plays. Its first paragraph sets the scene, and the example begins after it.
+// Example is a short script that the screen plays. Its first paragraph sets the scene, and the example begins after it.
 // If there are more paragraphs, the example plays their steps. Otherwise the cluster makes new ones.
 // If the last paragraph is a command "can" or "seeds", the example waits, and offers it as the newest line of the prompt.
-type example struct {
-	// name is the name of the script, without folder and extension.
-	name  string
-	title say.Word
-	// view is one of frame.ViewNames.
-	view  string
+type Example struct {
+	// Name is the name of the script, without folder and extension.
+	Name  string
+	Title say.Word
+	// View is one of frame.ViewNames.
+	View  string
 	speed player.Speed
 	// captions has a text for each paragraph, and one for the last step. Package story tells the steps that have none.
 	captions []say.Word
 }
 
-// examples are the examples in the order of their menu.
-var examples = []example{
+// Examples are the examples in the order of their menu.
+var Examples = []Example{
 	{"election", "An election", ringlayout.ViewName, player.Normal, nil},
 	{"put", "A write, stage by stage", ringlayout.ViewName, narratedSpeed, nil},
 	{"snapshot", "A snapshot is taken and sent", ringlayout.ViewName, narratedSpeed, []say.Word{
@@ -82,8 +82,8 @@ var examples = []example{
 var exampleScripts embed.FS
 
 // script returns the example's script.
-func (e *example) script() *script.Script {
-	file := "examples/" + e.name + ".raft"
+func (e *Example) script() *script.Script {
+	file := "examples/" + e.Name + ".raft"
 	text, err := exampleScripts.ReadFile(file)
 	if err != nil {
 		panic(err) // a test reads all examples
@@ -96,13 +96,13 @@ func (e *example) script() *script.Script {
 }
 
 // link returns the link that plays the example from its beginning.
-func (e *example) link() link.Link { return link.Link{Example: e.name, Step: link.NoStep} }
+func (e *Example) link() link.Link { return link.Link{Example: e.Name, Step: link.NoStep} }
 
 func (n *narrator) Place(m *Model) (string, link.Link) {
 	if n.example == nil {
 		return n.labMode.Place(m)
 	}
-	return m.Say(n.example.title), n.example.link()
+	return m.Say(n.example.Title), n.example.link()
 }
 
 // Share copies the link to the example, unless the user has given commands of their own.
@@ -112,7 +112,7 @@ func (n *narrator) Share(m *Model) (SharedLink, error) {
 		return s, err
 	}
 	whole := n.example.link()
-	if m.hasWork() {
+	if m.HasWork() {
 		s.After = m.T("This link plays the example from its beginning:") + "\n" + m.addressOf(whole)
 		return s, nil
 	}
@@ -124,34 +124,17 @@ func FormatLines(lines []script.Line) []string {
 	return say.Each(lines, func(l script.Line) string { return l.Command.String() })
 }
 
-func exampleNamed(name string) *example {
-	if i := slices.IndexFunc(examples, func(e example) bool { return e.name == name }); i >= 0 {
-		return &examples[i]
+func exampleNamed(name string) *Example {
+	if i := slices.IndexFunc(Examples, func(e Example) bool { return e.Name == name }); i >= 0 {
+		return &Examples[i]
 	}
 	return nil
 }
 
-func exampleNames() []string { return say.Each(examples, func(e example) string { return e.name }) }
+func exampleNames() []string { return say.Each(Examples, func(e Example) string { return e.Name }) }
 
-// openExamples opens the menu of the examples. Further items follow them.
-func openExamples(m *Model, further ...Item) {
-	m.OpenMenu(Menu{Title: m.T("examples"), Items: func(m *Model) []Item {
-		var items []Item
-		if m.Viewer.RunsExample() {
-			items = slices.Concat([]Item{{Does: m.Say(toursTitle), IsHeading: true}}, tourItems(m), []Item{{Does: m.T("on raftviz's own nodes"), IsHeading: true}})
-		}
-		for _, e := range examples {
-			if isModel := e.view == "inside"; isModel && m.Viewer.RunsExample() { // the tours show the real program
-				continue
-			}
-			items = append(items, Item{Does: m.Say(e.title), Line: examplesWord + " " + e.name, Act: showExample(e.name)})
-		}
-		return append(items, further...)
-	}})
-}
-
-// showExample returns the action that opens an example above the current screen.
-func showExample(name string) Action {
+// ShowExample returns the action that opens an example above the current screen.
+func ShowExample(name string) Action {
 	return func(m *Model) { m.Open(Options{example: exampleNamed(name)}) }
 }
 
@@ -161,62 +144,62 @@ const narratedSpeed player.Speed = 2
 // byTicks is the speed of an example that does not play. The user steps it tick by tick.
 const byTicks player.Speed = 0
 
-func (e *example) playSpeed() player.Speed { return cmp.Or(e.speed, player.Normal) }
+func (e *Example) playSpeed() player.Speed { return cmp.Or(e.speed, player.Normal) }
 
 // tourCaption is a caption of the tour of raftexample. The tour has one example for each version, and their scripts have
 // the same paragraphs. in2020 is "" if both versions do the same.
-type tourCaption struct{ usual, in2020 say.Word }
+type tourCaption struct{ in36, in2020 say.Word }
 
-func (c tourCaption) of36() say.Word   { return c.usual }
-func (c tourCaption) of2020() say.Word { return cmp.Or(c.in2020, c.usual) }
+func (c tourCaption) of36() say.Word   { return c.in36 }
+func (c tourCaption) of2020() say.Word { return cmp.Or(c.in2020, c.in36) }
 
 var tourCaptions = []tourCaption{
 	{
-		usual:  "These nodes imitate raftexample of etcd 3.6, and n1 leads. Next come a PUT, a GET, a restart, a DELETE, a POST and a snapshot.",
+		in36:   "These nodes imitate raftexample of etcd 3.6, and n1 leads. Next come a PUT, a GET, a restart, a DELETE, a POST and a snapshot.",
 		in2020: "These nodes imitate raftexample of 2020, and n1 leads. Next come the four requests, a restart that works, and one that hangs.",
 	},
-	{usual: "A PUT: the kvstore sends x=1 on proposeC to raft. The client gets its 204 at once, before anything is saved."},
-	{usual: "x=1 comes out of raft in a Ready. The event loop gives it to the WAL, to MemoryStorage and to the transport."},
-	{usual: "The followers save x=1 in the same loop, and answer. The first answer commits it."},
-	{usual: "The next Ready has x=1 as committed. publishEntries sends it on commitC, and readCommits writes it into the map."},
-	{usual: "A GET: Lookup reads the map of n3, and does not ask raft. n3 has not applied x=1 yet, so the answer is 404."},
-	{usual: "The followers learn of the commit, and apply x=1."},
-	{usual: "Now the same GET finds x=1 in the map of n3."},
-	{usual: "A stop: proposeC is closed, so serveChannels closes stopc. Each further closed channel ends another goroutine."},
+	{in36: "A PUT: the kvstore sends x=1 on proposeC to raft. The client gets its 204 at once, before anything is saved."},
+	{in36: "x=1 comes out of raft in a Ready. The event loop gives it to the WAL, to MemoryStorage and to the transport."},
+	{in36: "The followers save x=1 in the same loop, and answer. The first answer commits it."},
+	{in36: "The next Ready has x=1 as committed. publishEntries sends it on commitC, and readCommits writes it into the map."},
+	{in36: "A GET: Lookup reads the map of n3, and does not ask raft. n3 has not applied x=1 yet, so the answer is 404."},
+	{in36: "The followers learn of the commit, and apply x=1."},
+	{in36: "Now the same GET finds x=1 in the map of n3."},
+	{in36: "A stop: proposeC is closed, so serveChannels closes stopc. Each further closed channel ends another goroutine."},
 	{
-		usual:  "A restart: main waits on snapshotterReady. replayWAL finds no snapshot, and reads five entries into MemoryStorage.",
+		in36:   "A restart: main waits on snapshotterReady. replayWAL finds no snapshot, and reads five entries into MemoryStorage.",
 		in2020: "A restart: newKVStore waits in readCommits. replayWAL finds no snapshot, reads five entries, and sets lastIndex to 5.",
 	},
 	{
-		usual:  "startRaft hands over the snapshotter, and starts raft and the transport. The REST API opens with an empty map.",
+		in36:   "startRaft hands over the snapshotter, and starts raft and the transport. The REST API opens with an empty map.",
 		in2020: "startRaft starts raft and the transport. The REST API stays closed, because newKVStore has not returned.",
 	},
 	{
-		usual:  "The replay: the first Ready has all five entries as committed. x=1 goes through commitC into the map again.",
+		in36:   "The replay: the first Ready has all five entries as committed. x=1 goes through commitC into the map again.",
 		in2020: "The replay: x=1 goes through commitC again. A nil follows at lastIndex, so readCommits returns and the REST API opens.",
 	},
-	{usual: "A DELETE: the REST API sends the removal of n2 on confChangeC, past the kvstore. It answers 204 at once."},
-	{usual: "The removal is an entry. It is saved, sent and committed like a put."},
-	{usual: "publishEntries calls ApplyConfChange and RemovePeer on n1. n2 finds its own removal, and stops."},
-	{usual: "A POST: the new member n4 also goes through confChangeC. Its process starts with join, and with an empty log."},
-	{usual: "n1 and n3 save the change, which commits it. n4 gets nothing yet."},
-	{usual: "publishEntries calls ApplyConfChange and AddPeer. Only then can n1 send to n4."},
+	{in36: "A DELETE: the REST API sends the removal of n2 on confChangeC, past the kvstore. It answers 204 at once."},
+	{in36: "The removal is an entry. It is saved, sent and committed like a put."},
+	{in36: "publishEntries calls ApplyConfChange and RemovePeer on n1. n2 finds its own removal, and stops."},
+	{in36: "A POST: the new member n4 also goes through confChangeC. Its process starts with join, and with an empty log."},
+	{in36: "n1 and n3 save the change, which commits it. n4 gets nothing yet."},
+	{in36: "publishEntries calls ApplyConfChange and AddPeer. Only then can n1 send to n4."},
 	{
-		usual:  "A snapshot: more than snapCount entries are applied. maybeTriggerSnapshot saves the map, and compacts MemoryStorage.",
+		in36:   "A snapshot: more than snapCount entries are applied. maybeTriggerSnapshot saves the map, and compacts MemoryStorage.",
 		in2020: "A snapshot: more than snapCount entries are applied. saveSnap writes the record in the WAL first, and then the file.",
 	},
-	{usual: "n1 is killed. Its map and its MemoryStorage are gone, and only its files are left."},
+	{in36: "n1 is killed. Its map and its MemoryStorage are gone, and only its files are left."},
 	{
-		usual:  "replayWAL loads the snapshot, reads the WAL after it, and fills MemoryStorage again.",
+		in36:   "replayWAL loads the snapshot, reads the WAL after it, and fills MemoryStorage again.",
 		in2020: "This restart finds a snapshot. The WAL has no entry after it, so replayWAL sends the nil at once.",
 	},
 	{
-		usual:  "raft starts from MemoryStorage, and newKVStore loads x=1 from the snapshot.",
+		in36:   "raft starts from MemoryStorage, and newKVStore loads x=1 from the snapshot.",
 		in2020: "With a snapshot file, the nil means: load it. readCommits loads x=1, and waits on commitC again instead of returning.",
 	},
 	{}, // the last paragraph has only one step
 	{
-		usual:  "n1 serves x=1 again. In :examples raftexample-2020 this restart hangs. raftviz debug raftexample steps the real program.",
+		in36:   "n1 serves x=1 again. In :examples raftexample-2020 this restart hangs. raftviz debug raftexample steps the real program.",
 		in2020: "The restart hangs: raft runs, but the REST API never opens. :walk nil explains the fix; raftviz debug raftexample runs it.",
 	},
 }
@@ -224,7 +207,7 @@ var tourCaptions = []tourCaption{
 // tours reports whether the screen shows a step of a tour. esc then stays at this step and in the view inside.
 func (n *narrator) tours(m *Model) bool {
 	hasRun := n.lab != nil && m.Viewer.Lab() == n.lab
-	return hasRun && n.example.view == frame.InsidePage.String() && m.Viewer.At() <= n.ends[len(n.ends)-1]
+	return hasRun && n.example.View == frame.InsidePage.String() && m.Viewer.At() <= n.ends[len(n.ends)-1]
 }
 
 func (n *narrator) WayBack(m *Model) Action {

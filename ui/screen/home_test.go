@@ -28,7 +28,7 @@ func openAtHome(t *testing.T, w, h int) *openProgram {
 	t.Helper()
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
 	o := Options{Home: true, Lessons: TestLessons, Features: allFeatures, Appearance: Appearance{Language: frametest.Language}}
-	return &openProgram{&screen{screentest.Open(t, w, h, o.Probe)}}
+	return &openProgram{&screen{screentest.Open(t, w, h, withTools(o).Probe)}}
 }
 
 func TestHomeScreen(t *testing.T) {
@@ -52,18 +52,18 @@ func TestHomeScreenCanBeHidden(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	p.Press("x")
 	p.Shows("raftviz will begin with a cluster; H opens this screen", "x show this at the start")
-	m, err := Options{Home: true, Lessons: TestLessons}.Open()
+	m, err := withTools(Options{Home: true, Lessons: TestLessons}).Open()
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer func() { _ = m.Close() }()
-	if m.home != nil {
+	if m.Home != nil {
 		t.Error("the program begins with the home screen, although the user has hidden it")
 	}
 	p.Press("esc", "H")
 	p.Shows("Explore a cluster")
 	p.Press("x")
-	if hidesHome(p.M.role) {
+	if HidesHome(p.M.role) {
 		t.Error("x does not show the home screen again")
 	}
 }
@@ -194,7 +194,7 @@ func TestAnExampleGoesOnWithTheUsersCommands(t *testing.T) {
 	p.Press("H")
 	p.Shows("Classroom walkthrough")
 	p.Press("esc")
-	if p.M != example || p.M.Viewer.At() != at || p.M.overlay != nil {
+	if p.M != example || p.M.Viewer.At() != at || p.M.Overlay != nil {
 		t.Errorf("esc shows step %d, want the example at step %d", p.M.Viewer.At(), at)
 	}
 	p.Press("H", "q")
@@ -215,8 +215,8 @@ func TestAClickBesideThePromptReturnsToTheHomeScreen(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	p.Press(":")
 	p.Send(tea.MouseMsg{X: 10, Y: 8, Button: tea.MouseButtonLeft, Action: tea.MouseActionPress})
-	if p.M.overlay != p.M.home {
-		t.Errorf("the overlay is %T, want the home screen", p.M.overlay)
+	if p.M.Overlay != p.M.Home {
+		t.Errorf("the overlay is %T, want the home screen", p.M.Overlay)
 	}
 }
 
@@ -299,7 +299,7 @@ func TestThingsToTryWorkAsWritten(t *testing.T) {
 	_, section, _ := strings.Cut(string(page), "## The examples\n\n")
 	paragraphs := strings.Split(section, "\n\n")
 	rows := strings.Split(paragraphs[2], "\n")[2:]
-	if names := regexp.MustCompile("(?m)^\\| `|`, `figure").FindAllString(paragraphs[2], -1); len(names) != len(examples)-3 {
+	if names := regexp.MustCompile("(?m)^\\| `|`, `figure").FindAllString(paragraphs[2], -1); len(names) != len(Examples)-3 {
 		t.Fatalf("the table has %d names, want one for each example but the election and the two of raftexample", len(names))
 	}
 	for _, row := range labtest.Sample(rows, 4) {
@@ -319,7 +319,7 @@ func TestThingsToTryWorkAsWritten(t *testing.T) {
 					t.Fatalf("%s: %s", text, s.M.Status.Current().Note)
 				}
 				if strings.HasPrefix(text, ":") {
-					s.M.overlay, s.M.wants = nil, nil
+					s.M.Overlay, s.M.wants = nil, nil
 				}
 			}
 		})
@@ -398,7 +398,7 @@ func TestTheHomeScreenLosesNothing(t *testing.T) {
 			t.Error("the cluster goes on behind the home screen")
 		}
 		p.Press(back)
-		if p.M != example || p.M.overlay != nil || p.M.Viewer.At() != at || !p.M.Status.Current().Explains || text != "" && p.M.Status.Current().Note != text {
+		if p.M != example || p.M.Overlay != nil || p.M.Viewer.At() != at || !p.M.Status.Current().Explains || text != "" && p.M.Status.Current().Note != text {
 			t.Errorf("%s shows step %d with the status %+v, want the example at step %d with its text", back, p.M.Viewer.At(), p.M.Status.Current(), at)
 		}
 		text = p.M.Status.Current().Note
@@ -517,15 +517,16 @@ func TestTheHomeScreenGivesARunningClusterNoStep(t *testing.T) {
 
 func TestSteppingByHandKeepsTheMovesOfATask(t *testing.T) {
 	s := modesWithNodes["task"](t)
-	s.M.below = &Model{}
-	s.M.below.mode = &narrator{guides: true}
-	if ownCluster(s.M) != s.M.below {
+	isByHand := func(m *Model) bool { return m.mode.Traits().ByHand }
+	s.M.Below = &Model{}
+	s.M.Below.mode = &narrator{guides: true}
+	if FindScreen(s.M, isByHand) != s.M.Below {
 		t.Fatal("a task without moves is not left for the user's cluster")
 	}
-	if s.Press("t"); ownCluster(s.M) != nil {
+	if s.Press("t"); FindScreen(s.M, isByHand) != nil {
 		t.Error("the way to the user's cluster closes a task with a move")
 	}
-	if s.Press("H"); s.M.replacedBy(s.M.below) {
+	if s.Press("H"); s.M.replacedBy(s.M.Below) {
 		t.Error("a new cluster replaces a task with a move")
 	}
 }
@@ -542,10 +543,10 @@ func TestEachItemOfTheHomeScreenHasItsDescriptionAtOnce(t *testing.T) {
 }
 
 func TestAScreenRefusesWhatNeedsAMissingFeature(t *testing.T) {
-	if _, err := (Options{HTTP: "127.0.0.1:0"}).Open(); err == nil || !strings.Contains(err.Error(), "no REST API") {
+	if _, err := withTools(Options{HTTP: "127.0.0.1:0"}).Open(); err == nil || !strings.Contains(err.Error(), "no REST API") {
 		t.Errorf("the error is %v", err)
 	}
-	s := screentest.Open[*Model](t, 80, 24, Options{}.Probe)
+	s := screentest.Open[*Model](t, 80, 24, withTools(Options{}).Probe)
 	s.Enter("open n1.log")
 	s.Shows("cannot read the files")
 }

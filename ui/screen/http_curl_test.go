@@ -11,7 +11,6 @@ import (
 	"github.com/charmbracelet/x/ansi"
 	"github.com/kballard/go-shellquote"
 
-	"raftviz/cluster/endpoint"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/lang"
@@ -30,14 +29,14 @@ func startCurlUser(t *testing.T, o Options) *curlUser {
 	t.Helper()
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
 	o.Lessons, o.Features, o.StartsWithRing = TestLessons, allFeatures, true
-	p, err := o.Probe()
+	p, err := withTools(o).Probe()
 	if err != nil {
 		t.Fatal(err)
 	}
 	u := &curlUser{screentest.New[*Model](t, p), t, make(chan tea.Msg, 10)}
 	p.send = func(msg tea.Msg) { u.sent <- msg }
 	u.Resize(80, 24)
-	p.first.serve(p.send)
+	p.first.tools.start(p.first, p.send)
 	return u
 }
 
@@ -188,9 +187,8 @@ func TestARequestIsAnnouncedOnTheScreenThatCoversItsLab(t *testing.T) {
 func TestAWrongRequestGetsNoKeyAsAdvice(t *testing.T) {
 	u := startCurlUser(t, Options{Home: true})
 	u.Press("up", "enter")
-	target, _ := u.M.curlTarget()
-	target.removed = 9
-	if answer := u.run(target.requests()[3].line, "503 remove: unknown node 9"); strings.Contains(answer, "In raftviz") || !strings.Contains(answer, "A retry cannot help") {
+	remove := strings.Replace(u.M.Frame().Curl, "/my-key -XPUT -d hello", "/9 -XDELETE", 1)
+	if answer := u.run(remove, "503 remove: unknown node 9"); strings.Contains(answer, "In raftviz") || !strings.Contains(answer, "A retry cannot help") {
 		t.Errorf("the answer is %q", answer)
 	}
 }
@@ -211,18 +209,6 @@ func TestTheAdviceForAStartingOrStalledNodeHelps(t *testing.T) {
 	}
 	u.Do("ready 1", "run 2")
 	u.run(line, "204")
-}
-
-func TestAPortAtWhichAProgramAnswersIsNotFree(t *testing.T) {
-	other, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer other.Close()
-	listenAsOnMacOS := func(network, _ string) (net.Listener, error) { return net.Listen(network, "127.0.0.1:0") }
-	if isFree(listenAsOnMacOS, "127.0.0.1", other.Addr().(*net.TCPAddr).Port) {
-		t.Error("the port counts as free")
-	}
 }
 
 func TestTheHomeScreenSaysThatCurlGetsASecondCluster(t *testing.T) {
@@ -260,12 +246,12 @@ func TestTheHomeScreenTakesTheUsualPortOnlyIfItIsFree(t *testing.T) {
 	if err := taken.Close(); err != nil {
 		t.Fatal(err)
 	}
-	ports, err := Options{HTTP: usual, Features: allFeatures, avoidsBusyPorts: true}.listen(1)
+	m, err := withTools(Options{HTTP: usual, Features: allFeatures, AvoidsBusyPorts: true, Nodes: 1, Tools: TestTools}).Open()
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer ports.Close()
-	if got := ports.Address(1); got != usual {
+	defer m.Close()
+	if got := m.APIAddress(1); got != usual {
 		t.Errorf("n1 listens at %s, want %s", got, usual)
 	}
 }
@@ -291,13 +277,7 @@ func TestTheHelpLeadsToCurl(t *testing.T) {
 			u.Shows("--http", "curl -L http://127.0.0.1:12380/my-key -XPUT -d hello")
 		}
 	}
-	u := startCurlUser(t, Options{})
-	if got := u.M.Say(termInScript("curl")); strings.Count(got, "\ncurl -L ") != 4 {
-		t.Errorf("a script prints\n%s", got)
-	}
-	if want := fmt.Sprint("127.0.0.1:", endpoint.DefaultAPIPort(1)); usualCurlTarget.address != want {
-		t.Errorf("the usual address is %s, want %s", usualCurlTarget.address, want)
-	}
+
 }
 
 func TestAClickCopiesTheLineOfCurl(t *testing.T) {
@@ -325,16 +305,6 @@ func TestTheLineOfCurlIsWholeOrMissing(t *testing.T) {
 	u.Lacks("curl -L")
 	if got := inviteCurl(u.M); !strings.HasPrefix(got, "Type :help curl") {
 		t.Errorf("without the line, the caption has %q", got)
-	}
-}
-
-func TestTheLineOfCurlHasAnAddressThatAClientCanDial(t *testing.T) {
-	for listening, want := range map[string]string{
-		"0.0.0.0:1": "http://127.0.0.1:1/k", "[::]:1": "http://127.0.0.1:1/k", "127.0.0.2:1": "http://127.0.0.2:1/k", "[::1]:1": `-g "http://[::1]:1/k"`,
-	} {
-		if got := (curlTarget{address: dialAddress(listening)}).formatURL("k"); got != want {
-			t.Errorf("for %s, the line has %s, want %s", listening, got, want)
-		}
 	}
 }
 

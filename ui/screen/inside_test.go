@@ -33,7 +33,7 @@ func TestHelpKnowsTheNamesOfRaftexample(t *testing.T) {
 		s.Press("esc")
 	}
 	for id := range raftexample.All {
-		if !newShell(s.M).explainTerm(command.Read(helpWord + id.Name)) {
+		if !s.M.tools.take(s.M, Input{Way: ByPrompt, Lines: []command.Line{command.Read(HelpWord + id.Name)}}) {
 			t.Errorf("help does not know %s", id.Name)
 		}
 	}

@@ -54,7 +54,7 @@ func TestSingleStepsShowEachHeartbeat(t *testing.T) {
 
 func TestTheEventsFoldIdleHeartbeats(t *testing.T) {
 	s := afterPut(t, "", "settle", "run 200", "crash 3", "run 30")
-	s.M.showView(frame.EventsPage)
+	s.M.ShowView(frame.EventsPage)
 	s.Shows("a=1", "200 rounds of heartbeats", "crashed", "with losses")
 	if s.Press("O"); strings.Contains(s.M.View(), "rounds of heartbeats") || s.M.Viewer.Page() != frame.EventsPage {
 		t.Errorf("the unfolded events are\n%s", s.M.View())

@@ -18,7 +18,7 @@ func unopened(t *testing.T, o Options) *screen {
 	t.Helper()
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
 	o.Lessons = TestLessons
-	p, err := o.Probe()
+	p, err := withTools(o).Probe()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -49,7 +49,7 @@ func TestEarlyKeysGoOnOnTheScreenThatTheyOpen(t *testing.T) {
 	s := unopened(t, Options{Home: true})
 	s.typeEarly(cookedEnter, screentest.Runes("2"))
 	s.Resize(80, 24)
-	if s.M.below == nil || s.M.Viewer.ViewName() != "ready" {
+	if s.M.Below == nil || s.M.Viewer.ViewName() != "ready" {
 		t.Errorf("want view 2 of the example, got\n%s", s.M.View())
 	}
 }
@@ -70,7 +70,7 @@ func (a announced) Do(line string, options ...session.Option) (say.Sayer, error)
 // startHeld returns screens with the early keys "S", whose start script waits until the test calls end.
 func startHeld(t *testing.T) (s *screen, end func()) {
 	d := announced{held{session.New(""), make(chan struct{})}, make(chan struct{})}
-	s = &screen{screentest.New[*Model](t, probeOf(newModel(d, grid.Plain(), "cluster seed=1", "held note first")))}
+	s = &screen{screentest.New[*Model](t, probeOf(modelWithTools(d, grid.Plain(), "cluster seed=1", "held note first")))}
 	s.typeEarly(screentest.Runes("S"))
 	s.SetMaxWait(0)
 	msgs := make(chan tea.Msg, 100)

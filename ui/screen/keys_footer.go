@@ -19,7 +19,7 @@ const roomyLine = 96
 // hints returns the hints for the bottom line: the first useful keys, and those that are always at its end. All keys that
 // name a node or a message name the same one, except the key that restarts.
 func (m *Model) hints() (keys, end []frame.Hint) {
-	useful, end := m.usefulKeys()
+	useful, end := m.UsefulKeys()
 	target := ""
 	for _, h := range useful {
 		isFree := h.Target == "" || h.Action == keyaction.Restart.Name()
@@ -33,9 +33,9 @@ func (m *Model) hints() (keys, end []frame.Hint) {
 	return keys, end
 }
 
-// usefulKeys returns the keys for the current state, the most useful first, and those that are always at the end of the
+// UsefulKeys returns the keys for the current state, the most useful first, and those that are always at the end of the
 // bottom line.
-func (m *Model) usefulKeys() (keys, end []frame.Hint) {
+func (m *Model) UsefulKeys() (keys, end []frame.Hint) {
 	ofLesson, taken := m.lessonHints()
 	keys, more := m.mode.FirstKeys(m, ofLesson)
 	keys, taken = m.withLoopKeys(keys, taken)
@@ -53,7 +53,7 @@ func (m *Model) withLoopKeys(ofMode []frame.Hint, taken []string) (keys []frame.
 		return ofMode, taken
 	}
 	for _, h := range ofLoop {
-		taken = append(taken, m.Keys.named(h.Action).keys...)
+		taken = append(taken, m.Keys.Named(h.Action).keys...)
 	}
 	ofMode = slices.DeleteFunc(ofMode, func(h frame.Hint) bool { return h.Action == keyaction.ChangeLoop.Name() })
 	goesOn := slices.IndexFunc(ofMode, func(h frame.Hint) bool { return h.Action == keyaction.LessonNext.Name() })
@@ -65,12 +65,12 @@ func (labMode) FirstKeys(*Model, []frame.Hint) (keys []frame.Hint, more bool) { 
 // lessonHints returns the hints of the lesson's keys that can do something now. taken has all these keys, also those
 // without a hint.
 func (m *Model) lessonHints() (hints []frame.Hint, taken []string) {
-	if !m.hasLesson() {
+	if !m.HasLesson() {
 		return nil, nil
 	}
 	for i := range m.Keys.keys {
 		b := &m.Keys.keys[i]
-		if b.place != onLesson || b.whyNot(m) != "" {
+		if b.Place != OnLesson || b.WhyNot(m) != "" {
 			continue
 		}
 		taken = append(taken, b.keys...)
@@ -85,22 +85,17 @@ func (m *Model) lessonHints() (hints []frame.Hint, taken []string) {
 // a request.
 func (m *Model) Hints(actions ...keyaction.ID) (hints []frame.Hint) {
 	for _, action := range actions {
-		b := m.Keys.row(action)
-		if len(b.keys) > 0 && isUseful(m, b) && b.whyNot(m) == "" && m.Allows(action.Name()) {
+		b := m.Keys.Row(action)
+		if len(b.keys) > 0 && isUseful(m, b) && b.WhyNot(m) == "" && m.Allows(action.Name()) {
 			hints = append(hints, b.hintNow(m))
 		}
 	}
 	return hints
 }
 
-// hintFor returns the hint for the key of an action, with another text than its usual one.
-func (m *Model) hintFor(id keyaction.ID, does string) frame.Hint {
-	return frame.Hint{Key: m.Keys.Of(id), Does: does, Action: id.Name()}
-}
-
 // isUseful reports whether a key that a mode asks for is worth its hint now.
-func isUseful(m *Model, b *binding) bool {
-	switch b.id {
+func isUseful(m *Model, b *Binding) bool {
+	switch b.ID {
 	case keyaction.NextTick, keyaction.NextReady, keyaction.Stage, keyaction.Ready:
 		return paused(m) && !(b.replay != nil && b.replays(m))
 	}
@@ -110,15 +105,13 @@ func isUseful(m *Model, b *binding) bool {
 // Allows reports whether the mode allows the action with this name. A menu is allowed if any of its commands is.
 func (m *Model) Allows(action string) bool {
 	isAllowed := func(it Item) bool { return !it.IsHeading && m.mode.WhyForbidden(m, it.Line) == "" }
-	switch b := m.Keys.named(action); b.id {
-	case keyaction.Faults:
-		return slices.ContainsFunc(faultItems(m), isAllowed)
-	case keyaction.WhatBreaks: // a task allows the search together with the command "loop"
+	switch b := m.Keys.Named(action); {
+	case b.items != nil:
+		return slices.ContainsFunc(b.items(m), isAllowed)
+	case b.ID == keyaction.WhatBreaks: // a task allows the search together with the command "loop"
 		return m.Allows(keyaction.ChangeLoop.Name())
-	case keyaction.Members:
-		return slices.ContainsFunc(changesOf(m, m.Viewer.Selected()), isAllowed)
 	default:
-		return isAllowed(Item{Line: b.line})
+		return isAllowed(Item{Line: b.Line})
 	}
 }
 
@@ -126,8 +119,8 @@ func (m *Model) Allows(action string) bool {
 func (m *Model) withMainKeys(keys []frame.Hint, taken []string) (all, end []frame.Hint) {
 	keys = slices.Grow(keys, 24)
 	if m.Viewer.Pane() == frame.ReportPane && m.Viewer.HasSelected() {
-		b := m.Keys.row(keyaction.Inspect)
-		keys, taken = append(keys, frame.Hint{Key: m.Keys.charset.Keys(b.label), Does: m.reportHint(), Action: b.id.Name()}), append(taken, b.firstKey()...)
+		b := m.Keys.Row(keyaction.Inspect)
+		keys, taken = append(keys, frame.Hint{Key: m.Keys.Charset.Keys(b.Label), Does: m.reportHint(), Action: b.ID.Name()}), append(taken, b.FirstKey()...)
 	}
 	for r := urgent; r < atEnd; r++ {
 		keys = m.appendHints(keys, r, taken)
@@ -141,7 +134,7 @@ func (m *Model) withMainKeys(keys []frame.Hint, taken []string) (all, end []fram
 func (m *Model) appendHints(hints []frame.Hint, r rank, taken []string) []frame.Hint {
 	for i := range m.Keys.keys {
 		b, h := &m.Keys.keys[i], m.Keys.keys[i].hint
-		if b.place != onMain || b.rank(m) != r {
+		if b.Place != OnMain || b.rank(m) != r {
 			continue
 		}
 		isHiddenByReplay := b.replay != nil && b.replays(m)
@@ -154,39 +147,39 @@ func (m *Model) appendHints(hints []frame.Hint, r rank, taken []string) []frame.
 }
 
 // isInBottomLine is offered, but keeps the keys for a put and for the members. Their dialogs name the next step if raft would refuse.
-func (b *binding) isInBottomLine(m *Model) bool {
-	if b.id == keyaction.Put || b.id == keyaction.Members {
-		return b.whyNot(m) == "" && m.worksHere(b.command)
+func (b *Binding) isInBottomLine(m *Model) bool {
+	if b.ID == keyaction.Put || b.ID == keyaction.Members {
+		return b.WhyNot(m) == "" && m.WorksHere(b.Command)
 	}
-	return b.offered(m)
+	return b.Offered(m)
 }
 
 // rank returns the rank of a key's hint. The key for a tick leaves the front to the keys of another view,
 // unless the user goes by ticks. On a narrow screen, the key that restarts leaves it too, because the node's box names that key.
-func (b *binding) rank(m *Model) rank {
-	if r, ok := ranksInTable[b.id]; ok && b.hint.rank != unranked && isInTable(m) {
+func (b *Binding) rank(m *Model) rank {
+	if r, ok := ranksInTable[b.ID]; ok && b.hint.rank != unranked && isInTable(m) {
 		return r
 	}
-	isUrgentPlay := b.id == keyaction.Play && b.hint.rank == urgent
+	isUrgentPlay := b.ID == keyaction.Play && b.hint.rank == urgent
 	if isUrgentPlay && hasSteppedByHand(m) { // the key that goes back takes its place
 		return spare
 	}
-	if b.id == keyaction.Step && m.Viewer.GoesByTicks() && m.width < roomyLine && offersNextReady(m) { // the key that crashes must name its node
+	if b.ID == keyaction.Step && m.Viewer.GoesByTicks() && m.Width < roomyLine && offersNextReady(m) { // the key that crashes must name its node
 		return spare
 	}
-	isUrgentRestart := b.id == keyaction.Restart && b.hint.rank == urgent
-	isNarrowClusterView := m.width < roomyLine && m.Viewer.Page() == frame.ClusterPage
+	isUrgentRestart := b.ID == keyaction.Restart && b.hint.rank == urgent
+	isNarrowClusterView := m.Width < roomyLine && m.Viewer.Page() == frame.ClusterPage
 	if isUrgentRestart && isNarrowClusterView && canStep(m) {
 		return usual
 	}
-	if b.id == keyaction.NextTick && b.hint.rank == urgent && !m.Viewer.ByTicks() && m.Viewer.Page() != frame.ClusterPage {
+	if b.ID == keyaction.NextTick && b.hint.rank == urgent && !m.Viewer.ByTicks() && m.Viewer.Page() != frame.ClusterPage {
 		return usual
 	}
 	return b.hint.rank
 }
 
 // stepsByHand reports whether the user has chosen "Step by hand", and has paused. The bottom line then always has a way back.
-func stepsByHand(m *Model) bool { return m.mode.Traits().byHand && paused(m) }
+func stepsByHand(m *Model) bool { return m.mode.Traits().ByHand && paused(m) }
 
 // offersTickBack reports whether the way back in the bottom line is a whole tick.
 func offersTickBack(m *Model) bool {
@@ -197,24 +190,29 @@ func offersTickBack(m *Model) bool {
 func offersStepBack(m *Model) bool { return (m.Viewer.Past() || stepsByHand(m)) && !offersTickBack(m) }
 
 // hintNow returns the hint for a key of the main screen or of a lesson.
-func (b *binding) hintNow(m *Model) frame.Hint {
-	does := m.Keys.keyText(b.texts(m).does)
+func (b *Binding) hintNow(m *Model) frame.Hint {
+	does := m.Keys.KeyText(b.Texts(m).Does)
 	switch {
-	case b.id == keyaction.Leave:
+	case b.ID == keyaction.Leave:
 		does = m.Within("key", "stop")
-	case b.id == keyaction.Step && m.Viewer.Playing():
+	case b.ID == keyaction.Step && m.Viewer.Playing():
 		does = m.Within("key", "pause")
-	case b.id == keyaction.Down:
-		return frame.Hint{Key: m.Keys.Of(keyaction.Up) + Unless(!m.Keys.charset.ASCII, "/") + m.Keys.Of(keyaction.Down), Does: m.Within("key", "choose"), Action: keyaction.Up.Name()}
-	case b.id == keyaction.Quit:
-		does = m.quitHint()
+	case b.ID == keyaction.Down:
+		return frame.Hint{Key: m.Keys.Of(keyaction.Up) + Unless(!m.Keys.Charset.ASCII, "/") + m.Keys.Of(keyaction.Down), Does: m.Within("key", "choose"), Action: keyaction.Up.Name()}
+	case b.ID == keyaction.Quit:
+		does = m.QuitHint()
 	case b.caption != nil:
 		does = cmp.Or(b.caption(m), does)
 	}
-	return frame.Hint{Key: m.Keys.charset.Keys(b.label), Does: does, Target: b.target(m), Action: b.id.Name()}
+	return frame.Hint{Key: m.Keys.Charset.Keys(b.Label), Does: does, Target: b.Target(m), Action: b.ID.Name()}
 }
 
 // hasSteppedByHand reports whether the user steps by hand, sees the newest step, and has an earlier one.
 func hasSteppedByHand(m *Model) bool {
 	return stepsByHand(m) && m.Viewer.At() > m.Viewer.Oldest() && !m.Viewer.Past()
+}
+
+// offersBreak reports whether the bottom line names the key of the menu.
+func offersBreak(m *Model) bool {
+	return m.Viewer.Page() == frame.ReadyPage && paused(m) && !m.HasLesson() && whyNoReadies(m) == ""
 }

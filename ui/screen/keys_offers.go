@@ -15,22 +15,22 @@ import (
 // This file says why a key can do nothing, keeps the screen from offering it, and names the key that helps.
 
 // offersKey reports whether the screen may propose the key of an action now.
-func (m *Model) offersKey(id keyaction.ID) bool { return m.Keys.row(id).offered(m) }
+func (m *Model) offersKey(id keyaction.ID) bool { return m.Keys.Row(id).Offered(m) }
 
-func (b *binding) offered(m *Model) bool {
-	return b.whyNot(m) == "" && m.worksHere(b.command) && (b.offeredIf == nil || b.offeredIf(m))
+func (b *Binding) Offered(m *Model) bool {
+	return b.WhyNot(m) == "" && m.WorksHere(b.Command) && (b.offeredIf == nil || b.offeredIf(m))
 }
 
 func canPut(m *Model) bool { return !offer.Put(m.Viewer.View()).Exists() }
 func canCampaign(m *Model) bool {
 	return !offer.Campaign(m.Viewer.View(), m.Viewer.Selected()).Exists()
 }
-func canSnapshot(m *Model) bool { return !m.snapshotObstacle(m.Viewer.Selected()).Exists() }
+func canSnapshot(m *Model) bool { return !m.SnapshotObstacle(m.Viewer.Selected()).Exists() }
 func canTickAll(m *Model) bool  { return m.Viewer.View().ClientNode() != 0 }
 func canUndo(m *Model) bool     { return m.Viewer.State().CanUndo }
 
 func isMemberDown(m *Model) bool {
-	down, _ := nodeToRestart(&m.Viewer)
+	down, _ := NodeToRestart(&m.Viewer)
 	return down != 0
 }
 
@@ -64,15 +64,15 @@ func (m *Model) remedyAfter(out Outcome) string {
 	v := &s.View
 	switch e := &s.Events[0]; {
 	case e.Kind == view.Campaigned:
-		return m.remedy(offer.Campaign(v, s.Node))
+		return m.Remedy(offer.Campaign(v, s.Node))
 	case e.Kind == view.TransferStarted:
-		return m.remedy(offer.Transfer(v, e.Peer))
+		return m.Remedy(offer.Transfer(v, e.Peer))
 	case out.Spec.Does(command.TakesSnapshot):
-		return m.remedy(offer.Snapshot(v, s.Node))
+		return m.Remedy(offer.Snapshot(v, s.Node))
 	case e.Kind == view.ConfigProposed && !namesRemovedNode(v, e):
-		return m.remedy(offer.Change(v))
+		return m.Remedy(offer.Change(v))
 	case s.Kind == view.KindRequest:
-		return m.remedy(offer.Put(v))
+		return m.Remedy(offer.Put(v))
 	}
 	return ""
 }
@@ -91,20 +91,20 @@ func namesRemovedNode(v *view.View, proposed *view.Event) bool {
 	return false
 }
 
-// remedy names the key that helps with an obstacle, "" for none.
-func (m *Model) remedy(o offer.Obstacle) string {
+// Remedy names the key that helps with an obstacle, "" for none.
+func (m *Model) Remedy(o offer.Obstacle) string {
 	switch o.Remedy {
 	case offer.Work, offer.Wait, offer.Elect, offer.Finish:
-		return m.howToGoOn(o.Remedy)
+		return m.HowToGoOn(o.Remedy)
 	case offer.Write:
 		if put := offer.Put(m.Viewer.View()); put.Exists() {
-			return m.remedy(put)
+			return m.Remedy(put)
 		}
 		return m.F("%s puts a key", m.Keys.Of(keyaction.Put))
 	case offer.ChangeConfig:
 		return m.F("%s and then J leaves it", m.Keys.Of(keyaction.Members))
 	case offer.OtherNode:
-		if _, isMenu := m.overlay.(*Menu); isMenu {
+		if _, isMenu := m.Overlay.(*Menu); isMenu {
 			return m.F("%s selects another node", m.Keys.Of(keyaction.MenuNextNode))
 		}
 		return m.F("%s selects another node", m.Keys.Of(keyaction.NextNode))
@@ -112,13 +112,13 @@ func (m *Model) remedy(o offer.Obstacle) string {
 	return ""
 }
 
-// howToGoOn names the key for a remedy that needs steps. Without a majority, steps alone do not help.
-func (m *Model) howToGoOn(r offer.Remedy) string {
+// HowToGoOn names the key for a remedy that needs steps. Without a majority, steps alone do not help.
+func (m *Model) HowToGoOn(r offer.Remedy) string {
 	switch {
 	case r == offer.Work && !m.Viewer.Playing():
 		return m.F("%s runs the pending Readies", m.Keys.Of(keyaction.Settle))
 	case m.needsRestart():
-		return m.howToRestart()
+		return m.HowToRestart()
 	case m.needsHealing():
 		return m.F("%s and then h heals the network", m.Keys.Of(keyaction.Faults))
 	case m.Viewer.Playing() && r == offer.Elect:
@@ -143,11 +143,11 @@ func (m *Model) needsHealing() bool {
 	return v.ClientNode() != 0 && !hasMajority(v, func(from, to view.NodeID) bool { return from == to || v.Links.Between(from, to) == nil })
 }
 
-func (m *Model) howToRestart() string {
+func (m *Model) HowToRestart() string {
 	if !m.Allows(keyaction.Restart.Name()) {
 		return ""
 	}
-	id, isClear := nodeToRestart(&m.Viewer)
+	id, isClear := NodeToRestart(&m.Viewer)
 	if !isClear && m.mustSelect(id) {
 		return m.F("select %v with %s, and %s restarts it", id, m.Keys.Of(keyaction.NextNode), m.Keys.Of(keyaction.Restart))
 	}
@@ -167,20 +167,9 @@ func hasMajority(v *view.View, reaches func(from, to view.NodeID) bool) bool {
 	})
 }
 
-// unlessObstacle disables an item if there is an obstacle for it, unless it is disabled already.
-func (m *Model) unlessObstacle(o offer.Obstacle, it Item) Item {
-	if o.Exists() && it.disabled == "" {
-		it.disabled, it.remedy = m.Say(o.Why), m.remedyFromDialog(o, keyaction.MenuClose)
-		if it.runsFirst = it.Key != "" && m.canRunFirst(o); it.runsFirst {
-			it.remedy = m.F("%s first runs until a leader is ready", m.Keys.Of(keyaction.MenuChoose))
-		}
-	}
-	return it
-}
-
-// remedyFromDialog is remedy while a dialog takes the keys. closes is the action that closes the dialog.
-func (m *Model) remedyFromDialog(o offer.Obstacle, closes keyaction.ID) string {
-	text := m.remedy(o)
+// RemedyFromDialog is remedy while a dialog takes the keys. closes is the action that closes the dialog.
+func (m *Model) RemedyFromDialog(o offer.Obstacle, closes keyaction.ID) string {
+	text := m.Remedy(o)
 	if text == "" || o.Remedy == offer.OtherNode {
 		return text
 	}
@@ -203,9 +192,9 @@ func WhyBusy(m *Model) string {
 	return m.F("a command is running; %s stops it", m.Keys.Of(keyaction.Leave))
 }
 
-// whyNoChange returns why no command can change the cluster now, "" if one can. A live cluster can
+// WhyNoChange returns why no command can change the cluster now, "" if one can. A live cluster can
 // be changed only at its newest step.
-func whyNoChange(m *Model) string { return cmp.Or(whyUnchangeable(m), WhyBusy(m)) }
+func WhyNoChange(m *Model) string { return cmp.Or(whyUnchangeable(m), WhyBusy(m)) }
 
 // whyNoPut is whyNoChange for the form of a put, whose command can wait for the keys before it.
 func whyNoPut(m *Model) string { return cmp.Or(whyUnchangeable(m), whyBusyWithOther(m)) }
@@ -215,7 +204,7 @@ func whyUnchangeable(m *Model) string {
 	if why := whyFixed(m); why != "" {
 		return why
 	}
-	if m.mode.Traits().realTime && m.Viewer.Past() {
+	if m.mode.Traits().RealTime && m.Viewer.Past() {
 		return m.F("this is step %d; a live cluster changes only at its newest step, %s shows it", m.Viewer.At(), m.Keys.Of(keyaction.Leave))
 	}
 	return ""
@@ -227,12 +216,12 @@ func whyNoStep(m *Model) string {
 	if m.Viewer.Playing() || m.replays() {
 		return WhyBusy(m)
 	}
-	return whyNoChange(m)
+	return WhyNoChange(m)
 }
 
 // whyRealTime returns why the speed cannot change, "" if it can.
 func whyRealTime(m *Model) string {
-	return Unless(!m.mode.Traits().realTime || m.Viewer.Past(), m.T("a live cluster runs in real time"))
+	return Unless(!m.mode.Traits().RealTime || m.Viewer.Past(), m.T("a live cluster runs in real time"))
 }
 
 // whyNoNode returns why no command can act on a node, "" if this process runs the node.
@@ -256,9 +245,9 @@ func whyNotUp(m *Model) string {
 
 // whyNotRunning returns why the process of the selected node does not run, "" if it does. The node can be
 // starting.
-func whyNotRunning(m *Model) string { return whyStopped(m, m.Viewer.Selected()) }
+func whyNotRunning(m *Model) string { return WhyStopped(m, m.Viewer.Selected()) }
 
-func whyStopped(m *Model, id view.NodeID) string {
+func WhyStopped(m *Model, id view.NodeID) string {
 	n := m.Viewer.View().Node(id)
 	if why := whyNoNode(m, id); why != "" || n.Up || n.Starting() {
 		return why
@@ -282,13 +271,13 @@ func whyNoRestart(m *Model) string {
 }
 
 // whyNoReady returns why the selected node has no Ready to process, "" if it has one.
-func whyNoReady(m *Model) string { return whyNoReadyOn(m, m.Viewer.Selected()) }
+func whyNoReady(m *Model) string { return WhyNoReadyOn(m, m.Viewer.Selected()) }
 
-func whyNoReadyOn(m *Model, id view.NodeID) string {
+func WhyNoReadyOn(m *Model, id view.NodeID) string {
 	if n := m.Viewer.View().Node(id); n != nil && n.Threads != nil && (n.BusyLane() != view.NoLane || n.HasResponses()) {
 		return ""
 	}
-	if why := whyStopped(m, id); why != "" {
+	if why := WhyStopped(m, id); why != "" {
 		return why
 	}
 	if n := m.Viewer.View().Node(id); n.Ready == nil && !n.ReadyWaiting {
@@ -297,7 +286,7 @@ func whyNoReadyOn(m *Model, id view.NodeID) string {
 	return ""
 }
 
-func whyNoMessage(m *Model) string {
+func WhyNoMessage(m *Model) string {
 	return Unless(selectedMessage(&m.Viewer) != 0, m.T("no message is in flight"))
 }
 
@@ -327,4 +316,45 @@ func whyNoViolation(m *Model) string {
 		return Unless(violation(&m.Viewer) != nil, m.T("a read is wrong; :check explains it"))
 	}
 	return Unless(violation(&m.Viewer) != nil, m.T("no property is violated"))
+}
+
+func WhyNoLines(m *Model) string {
+	return Unless(m.Viewer.RecordsLines(), m.T("these nodes do not record their lines"))
+}
+
+// WorksHere reports false if the command of a key or of a menu does not work with the user's program. Of a line that is not
+// complete, only the name counts.
+func (m *Model) WorksHere(line command.Line) bool {
+	if !m.Viewer.RunsProgram() || line.Spec == nil {
+		return true
+	}
+	c, err := line.Command()
+	if err != nil {
+		c = command.Command{Spec: line.Spec}
+	}
+	return c.CheckProgram() == nil || m.Viewer.RunsExample() && c.Spec.Does(command.TakesSnapshot)
+}
+
+// SnapshotObstacle returns the obstacle for a snapshot on a node.
+func (m *Model) SnapshotObstacle(id view.NodeID) offer.Obstacle {
+	if !m.Viewer.RunsExample() {
+		return offer.Snapshot(m.Viewer.View(), id)
+	}
+	if o := offer.Node(m.Viewer.View(), id); o.Exists() {
+		return o
+	}
+	return offer.Put(m.Viewer.View())
+}
+
+// IsAvailable reports whether the user can use a binding in this session.
+func (b *Binding) IsAvailable(m *Model) bool {
+	return len(b.keys) > 0 && !b.Impossible(m) && b.isReached(m)
+}
+
+// isReached reports whether the first key of a binding usually runs its action.
+func (b *Binding) isReached(m *Model) bool {
+	if !m.HasLesson() {
+		return b.Place == OnMain || b.Place == InProgram
+	}
+	return b.Place == OnLesson || !slices.Contains(m.Keys.Row(keyaction.LessonNext).keys, b.keys[0])
 }

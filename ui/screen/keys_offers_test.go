@@ -39,7 +39,7 @@ func (s *screen) disturb(r *rand.Rand) {
 	nodes := s.M.Viewer.View().Nodes
 	someNode := func() string { return fmt.Sprintf("%d", nodes[r.IntN(len(nodes))].ID) }
 	s.Send(func() { s.M.Run(strings.ReplaceAll(lines[r.IntN(len(lines))], "N", someNode())) })
-	s.M.overlay = nil
+	s.M.Overlay = nil
 	s.Press("alt+" + someNode())
 }
 
@@ -47,8 +47,8 @@ func (s *screen) disturb(r *rand.Rand) {
 func (s *screen) offersWithoutMenu() [][]string {
 	var offers [][]string
 	for name := range strings.FieldsSeq("next-tick step stage ready tick tick-all settle deliver drop campaign snapshot crash restart") {
-		if s.M.offersKey(s.M.Keys.named(name).id) {
-			offers = append(offers, s.M.Keys.named(name).firstKey())
+		if s.M.offersKey(s.M.Keys.Named(name).ID) {
+			offers = append(offers, s.M.Keys.Named(name).FirstKey())
 		}
 	}
 	if s.M.offersKey(keyaction.Undo) && s.M.Viewer.At() < 100 { // it repeats all steps
@@ -67,31 +67,30 @@ func (s *screen) acceptOffer(r *rand.Rand) string {
 	var addItems func(key string, items []Item)
 	addItems = func(key string, items []Item) {
 		for _, it := range items {
-			if key == "m" && it.Key == removeKey && strings.Contains(it.Does, "the leader") && it.disabled == "" { // the list of the members asks first
+			if key == "m" && it.Key == "r" && strings.Contains(it.Does, "the leader") && it.Disabled == "" { // the list of the members asks first
 				id := s.M.Viewer.View().Leader()
-				key, it := key+" "+it.Key, removalOf(s.M, id)
-				it.Key = fmt.Sprint(uint64(id))
+				key, it := key+" "+it.Key, itemWithKey(menuOf(s.M, keyaction.Members, it.Key), fmt.Sprint(uint64(id)))
 				addItems(key, []Item{it})
 				continue
 			}
-			if isChoice := !it.IsHeading && it.disabled == ""; isChoice && !it.Complete && !strings.HasPrefix(it.Line, "wipe") { // a wipe can violate safety
+			if isChoice := !it.IsHeading && it.Disabled == ""; isChoice && !it.Complete && !strings.HasPrefix(it.Line, "wipe") { // a wipe can violate safety
 				if asksWhetherToWait := key != "f" && it.Act != nil; asksWhetherToWait {
 					offers, warned[key+" "+it.Key+" n"] = append(offers, append(strings.Fields(key), it.Key, "n")), true
 					continue
 				}
-				offers, warned[key+" "+it.Key] = append(offers, append(strings.Fields(key), it.Key)), it.warning != ""
+				offers, warned[key+" "+it.Key] = append(offers, append(strings.Fields(key), it.Key)), it.Warning != ""
 			}
 		}
 	}
-	addItems("m", memberItems(s.M))
+	addItems("m", menuOf(s.M, keyaction.Members))
 	if r.IntN(4) == 0 { // with more faults, the cluster seldom has a leader
-		addItems("f", faultItems(s.M))
+		addItems("f", menuOf(s.M, keyaction.Faults))
 	}
 	keys := offers[r.IntN(len(offers))]
 	s.M.Status.Clear()
 	s.Press(keys...)
-	if me, isOpen := s.M.overlay.(*Menu); isOpen && me.refused != "" {
-		s.M.Status.ShowError(me.refused)
+	if me, isOpen := s.M.Overlay.(*Menu); isOpen && me.Refused != "" {
+		s.M.Status.ShowError(me.Refused)
 	}
 	if warned[strings.Join(keys, " ")] {
 		s.checkChangeIsReplaced()
@@ -121,7 +120,7 @@ func TestARefusalNamesTheKeyThatHelps(t *testing.T) {
 		s.M.Keys.remap(map[string][]string{"settle": {"f1"}, "play": {"f2"}, "restart": {"f3"}})
 		s.Enter(labtest.Lines(tt.before)...)
 		s.Press(strings.Fields(tt.keys)...)
-		if s.M.overlay != nil {
+		if s.M.Overlay != nil {
 			s.Shows(tt.want)
 		} else if st := s.M.Status.Current(); !st.Error || !strings.Contains(st.Note, tt.want) {
 			t.Errorf("after %q and the keys %q, the status is %+v; want an error with %q", tt.before, tt.keys, st, tt.want)

@@ -25,10 +25,10 @@ func actionNames(t *testing.T) map[string]string {
 func TestEachActionHasOneRowInTheTableOfKeys(t *testing.T) {
 	rows := map[string]int{}
 	for _, b := range keyTable() {
-		if b.id == nil {
-			t.Fatalf("the row %q has no ID", b.does)
+		if b.ID == nil {
+			t.Fatalf("the row %q has no ID", b.Does)
 		}
-		rows[b.id.Name()]++
+		rows[b.ID.Name()]++
 	}
 	for _, name := range actionNames(t) {
 		if rows[name] != 1 {
@@ -59,7 +59,7 @@ type fiveTicks struct{}
 func (fiveTicks) Name() string { return "a-new-action" }
 
 func TestANewKeyIsInTheHelpAndInItsMenus(t *testing.T) {
-	row := binding{id: fiveTicks{}, key: "f9", does: "new ticks", more: "tick five times", line: "tick N 5", taps: taps{ofCluster: 3, ofView: 1, ofNode: 1}}
+	row := Binding{ID: fiveTicks{}, key: "f9", Does: "new ticks", more: "tick five times", Line: "tick N 5", Taps: Taps{OfCluster: 3, OfView: 1, OfNode: 1}}
 	row.setDefaults()
 	withRow := func(s *screen) *screen {
 		s.M.Keys.keys = append(s.M.Keys.keys, row)
@@ -68,7 +68,7 @@ func TestANewKeyIsInTheHelpAndInItsMenus(t *testing.T) {
 	for _, path := range [][]string{{"actions"}, {"view"}, {"actions", "n2"}} {
 		s := withRow(openPhone(t))
 		s.M.chooseNode(2)
-		s.tapButton(path[0], append(path[1:], row.does)...)
+		s.tapButton(path[0], append(path[1:], row.Does)...)
 		if got := s.M.Viewer.View().Node(2).ElectionElapsed; got != 5 {
 			t.Errorf("the item in %v has ticked n2 %d times, want 5", path, got)
 		}

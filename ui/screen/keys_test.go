@@ -13,33 +13,33 @@ import (
 
 func TestNoKeyHasTwoActionsInOnePlace(t *testing.T) {
 	type press struct {
-		place   place
+		place   KeyPlace
 		key     string
 		onEntry bool
 	}
 	seen := map[press]string{}
 	for _, b := range keyTable() {
-		if b.id == keyaction.View(frame.ReportPage) {
+		if b.ID == keyaction.View(frame.ReportPage) {
 			continue // no session has both the report and the view with the same key: see otherView
 		}
 		for _, k := range b.keys {
-			p := press{b.place, k, b.isForEntries()}
+			p := press{b.Place, k, b.isForEntries()}
 			if before, ok := seen[p]; ok {
-				t.Errorf("the key %q has two actions: %q and %q", k, before, b.does)
+				t.Errorf("the key %q has two actions: %q and %q", k, before, b.Does)
 			}
-			seen[p] = b.does
+			seen[p] = b.Does
 		}
 	}
 }
 
 func TestEveryKeyHasHelp(t *testing.T) {
 	for _, b := range keyTable() {
-		if b.label == "" || b.does == "" || b.group == "" {
-			t.Errorf("the keys %v have the label %q, the help %q and the group %q; none may be empty", b.keys, b.label, b.does, b.group)
+		if b.Label == "" || b.Does == "" || b.Group == "" {
+			t.Errorf("the keys %v have the label %q, the help %q and the group %q; none may be empty", b.keys, b.Label, b.Does, b.Group)
 		}
 	}
 	s := open(t, 80, 24)
-	for _, l := range s.M.helpPage(textWidth(s.M)).lines {
+	for _, l := range wholeHelp(s.M) {
 		if w := frame.Widest([]frame.Line{l}); w > textWidth(s.M) {
 			t.Errorf("%v is %d columns wide; %d fit on the smallest screen", l, w, textWidth(s.M))
 		}
@@ -57,10 +57,10 @@ func TestEveryKeyOfTheMainScreenDoesSomething(t *testing.T) {
 // TestHelpNamesRealCommands checks the first word of each command line in the help.
 func TestHelpNamesRealCommands(t *testing.T) {
 	for _, b := range keyTable() {
-		if b.line == "" {
+		if b.Line == "" {
 			continue
 		}
-		name, _, _ := strings.Cut(b.line, " ")
+		name, _, _ := strings.Cut(b.Line, " ")
 		if command.Find(strings.TrimSuffix(name, ",")) == nil {
 			t.Errorf("the help for %v names the command %q, which does not exist", b.keys, name)
 		}
@@ -72,11 +72,11 @@ func TestHelpNamesRealCommands(t *testing.T) {
 func TestMenuItemsHaveTheirOwnKeys(t *testing.T) {
 	s := open(t, 80, 24)
 	for name, items := range map[string][]Item{
-		"members": memberItems(s.M), "faults": faultItems(s.M), "rules": ruleItems(s.M, 0),
+		"members": menuOf(s.M, keyaction.Members), "faults": menuOf(s.M, keyaction.Faults), "rules": menuOf(s.M, keyaction.Faults, "V"),
 	} {
 		seen := map[string]bool{}
 		for _, it := range items {
-			if b := s.M.Keys.actionIn(inMenu, screentest.Runes(it.Key)); !it.IsHeading && (b != nil || seen[it.Key]) {
+			if b := s.M.Keys.ActionIn(InMenu, screentest.Runes(it.Key)); !it.IsHeading && (b != nil || seen[it.Key]) {
 				t.Errorf("in the menu %s, the key %q of %q has another action too", name, it.Key, it.Does)
 			}
 			seen[it.Key] = true
@@ -87,14 +87,14 @@ func TestMenuItemsHaveTheirOwnKeys(t *testing.T) {
 func TestHelpListsEveryKey(t *testing.T) {
 	s := open(t, 80, 24)
 	var text strings.Builder
-	for _, l := range s.M.helpPage(textWidth(s.M)).lines {
+	for _, l := range wholeHelp(s.M) {
 		for _, p := range l {
 			text.WriteString(p.Text + "\n")
 		}
 	}
 	for _, b := range keyTable() {
-		if !strings.Contains(text.String(), b.label+"\n") {
-			t.Errorf("the help does not list the key %q", b.label)
+		if !strings.Contains(text.String(), b.Label+"\n") {
+			t.Errorf("the help does not list the key %q", b.Label)
 		}
 	}
 }
@@ -116,7 +116,7 @@ func TestTheBottomLineBeginsWithTheKeysForBeginners(t *testing.T) {
 	s.Do("until leader != 0", "settle")
 	s.Press("alt+3")
 	s.Shows(" . tick  ) next Ready  space step  P play  p put  m members      ? help")
-	s.M.width = 120
+	s.M.Width = 120
 	s.Shows("c crash n3")
 	s.Press("tab")
 	s.Shows("c crash n1")

@@ -20,8 +20,8 @@ type typedAhead struct {
 // maxWaiting is the maximum number of lines that wait. It limits the memory of a guest.
 const maxWaiting = 1000
 
-// inTurn runs a line of the user now, or after the running command and the lines that already wait.
-func (m *Model) inTurn(line Action) {
+// InTurn runs a line of the user now, or after the running command and the lines that already wait.
+func (m *Model) InTurn(line Action) {
 	switch {
 	case m.running == nil && len(m.ahead.waiting) == 0:
 		line(m)
@@ -67,7 +67,7 @@ func (m *Model) waitingNote() string {
 
 // commandPrompt returns the prompt for commands if it is open, else nil.
 func (m *Model) commandPrompt() *promptLine {
-	if p, ok := m.overlay.(*promptLine); ok && p.place == inPrompt {
+	if p, ok := m.Overlay.(*promptLine); ok && p.place == inPrompt {
 		return p
 	}
 	return nil
@@ -80,8 +80,8 @@ func (m *Model) keepPrompt(p *promptLine, msg tea.Msg) {
 	case tea.KeyMsg, tea.MouseMsg, buttonPress:
 		return // the user has closed the prompt
 	}
-	if p != nil && m.overlay != nil && m.overlay != overlay(p) {
-		p.covers, m.overlay = m.overlay, p
+	if p != nil && m.Overlay != nil && m.Overlay != Overlay(p) {
+		p.covers, m.Overlay = m.Overlay, p
 	}
 }
 
@@ -89,9 +89,9 @@ func (m *Model) keepPrompt(p *promptLine, msg tea.Msg) {
 func (m *Model) takeTyped(before *Model) {
 	m.ahead, before.ahead = before.ahead, typedAhead{}
 	if p := before.commandPrompt(); p != nil {
-		before.overlay = p.covers
+		before.Overlay = p.covers
 		text := p.Input.Value()
-		m.ahead.waiting = append(m.ahead.waiting, func(m *Model) { m.openPrompt(text) })
+		m.ahead.waiting = append(m.ahead.waiting, func(m *Model) { m.OpenPrompt(text) })
 	}
 }
 
@@ -111,7 +111,7 @@ func (e *earlyKeys) hold(m *Model, k tea.KeyMsg) bool {
 	switch {
 	case k.Type == tea.KeyCtrlC, k.Type == tea.KeyCtrlZ, hasStarted && len(e.keys) == 0:
 		return false
-	case hasStarted && m.Keys.actionIn(onMain, k) == keyaction.Leave: // keys wait for a command, which the user stops
+	case hasStarted && m.Keys.ActionIn(OnMain, k) == keyaction.Leave: // keys wait for a command, which the user stops
 		*e = earlyKeys{}
 		return false
 	case k.Type == tea.KeyRunes && !k.Paste: // each one can open another screen

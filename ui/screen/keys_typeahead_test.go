@@ -70,8 +70,8 @@ func TestLinesThatAreTypedDuringACommandRunAfterIt(t *testing.T) {
 		t.Errorf("the screen does not say that lines wait:\n%s", shown)
 	}
 	s.ranCommands("run 30", "put x 1", "settle")
-	if s.M.overlay != nil {
-		t.Errorf("a %T is open", s.M.overlay)
+	if s.M.Overlay != nil {
+		t.Errorf("a %T is open", s.M.Overlay)
 	}
 }
 

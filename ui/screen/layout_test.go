@@ -43,7 +43,7 @@ func TestNoPaneMovesWhileTheInputsOfTheLayoutStay(t *testing.T) {
 		setup := regexp.MustCompile(`nodes=\d`).ReplaceAllString(d.Setup(), fmt.Sprint("nodes=", 1+seed%9))
 		s, seen := open(t, 80, 24, setup), map[string]frame.Layout{}
 		check := func(after string) {
-			s.M.overlay = nil
+			s.M.Overlay = nil
 			for _, name := range []string{"ready", "ring", "cluster"} {
 				s.M.Viewer.SetView(name)
 				f := s.M.Frame()
@@ -131,12 +131,12 @@ func TestTheTimersBesideTheReadySayWhatATickHasDone(t *testing.T) {
 
 func TestTheCaptionsOfTheExamplesAreWholeAt80x24(t *testing.T) {
 	const maxFrames = 150 // some examples never end
-	for _, e := range labtest.Sample(examples, 5) {
+	for _, e := range labtest.Sample(Examples, 5) {
 		p := openAtHome(t, 80, 24)
-		p.Press(":examples "+e.name, "enter")
+		p.Press(":examples "+e.Name, "enter")
 		for range maxFrames {
-			if p.M.cutsStatus() {
-				t.Errorf("%s cuts %q", e.name, p.M.Status.Current().Note)
+			if p.M.CutsStatus() {
+				t.Errorf("%s cuts %q", e.Name, p.M.Status.Current().Note)
 			}
 			if !p.M.Player.On() {
 				break

@@ -22,7 +22,7 @@ func runLive() (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, c.Close()) }()
-	return Run(context.Background(), Options{Live: &Live{Session: session.Live(c.Lab()), About: "here"}})
+	return Run(context.Background(), withTools(Options{Live: &Live{Session: session.Live(c.Lab()), About: "here"}}))
 }
 
 // TestALiveClusterExitsWithTheRightStatus quits the program in several ways and states. The

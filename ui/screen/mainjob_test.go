@@ -28,7 +28,7 @@ import (
 func init() {
 	for _, in := range lang.Languages() {
 		for _, speed := range []float64{4, 64} {
-			programs[fmt.Sprint("home ", in.Code(), speed)] = func() error { return Run(context.Background(), atHome(in, speed)) }
+			programs[fmt.Sprint("home ", in.Code(), speed)] = func() error { return Run(context.Background(), withTools(atHome(in, speed))) }
 		}
 	}
 }
@@ -79,7 +79,7 @@ type newcomer struct {
 }
 
 func startNewcomer(t *testing.T, in lang.Language, speed float64) *newcomer {
-	m, err := atHome(in, speed).Open()
+	m, err := withTools(atHome(in, speed)).Open()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -130,7 +130,7 @@ func (u *newcomer) press(keys ...string) {
 		u.TypeKeys(strings.NewReplacer("down", "\x1b[B", "enter", "\r", "right", "\x1b[C").Replace(key))
 		u.twin.Press(key)
 		u.look()
-		if m := u.twin.M; m.overlay != nil {
+		if m := u.twin.M; m.Overlay != nil {
 			fmt.Fprintf(&u.transcript, "%s ", key)
 		} else {
 			fmt.Fprintf(&u.transcript, "%s  %s\n", key, m.Status.Current().Note)

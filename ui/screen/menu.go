@@ -2,14 +2,19 @@ package screen
 
 import (
 	"cmp"
+	"errors"
+	"fmt"
 	"math"
 	"slices"
 
 	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/explain/moment"
 	"raftviz/cluster/say"
+	"raftviz/cluster/session"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/pane/offer"
 	"raftviz/ui/screen/keyaction"
 )
 
@@ -22,12 +27,12 @@ type Menu struct {
 	At int
 	// OpenedBy is the action of the lesson whose key opens and closes the menu, nil for none.
 	OpenedBy keyaction.ID
-	// aboutNode is set if items act on the selected node.
-	aboutNode bool
+	// AboutNode is set if items act on the selected node.
+	AboutNode bool
 	// digits are those that the user has typed since another key.
 	digits string
-	// refused says why the last key or click has chosen nothing, and what helps. The menu would cover the status row.
-	refused string
+	// Refused says why the last key or click has chosen nothing, and what helps. The menu would cover the status row.
+	Refused string
 }
 
 // Item is a row of a menu.
@@ -40,45 +45,45 @@ type Item struct {
 	// Line is the command. If complete is set, it is only the beginning, and the prompt opens.
 	Line     string
 	Complete bool
-	// endings are the usual ends of a line that is not complete, and groupLine makes it from some nodes: see withArguments.
-	endings   []string
-	groupLine groupLine
+	// Endings are the usual ends of a line that is not complete, and groupLine makes it from some nodes.
+	Endings   []string
+	GroupLine GroupLine
 	// Act is what the item does instead of using line. It is nil for most items.
 	Act Action
-	// turn changes the value that the item shows, by 1 or -1. It is nil for most items.
-	turn func(by int) error
+	// Turn changes the value that the item shows, by 1 or -1. It is nil for most items.
+	Turn func(by int) error
 	// About describes the item in one more line, "" for none.
 	About string
-	// disabled is the reason why the item cannot be chosen, "" if it can. remedy names the key that helps then.
-	disabled, remedy string
-	// warning says why the item will not have its effect, although it can be chosen. It is "" for most items.
-	warning string
-	// runsFirst is set if a disabled item offers to run the cluster until it is possible.
-	runsFirst bool
-	// onNode is set if the item acts on the selected node.
-	onNode bool
-	// takesTyping is set if any text that the user types in the menu continues Line at the prompt.
-	takesTyping bool
+	// Disabled is the reason why the item cannot be chosen, "" if it can. Remedy names the key that helps then.
+	Disabled, Remedy string
+	// Warning says why the item will not have its effect, although it can be chosen. It is "" for most items.
+	Warning string
+	// RunsFirst is set if a disabled item offers to run the cluster until it is possible.
+	RunsFirst bool
+	// OnNode is set if the item acts on the selected node.
+	OnNode bool
+	// TakesTyping is set if any text that the user types in the menu continues Line at the prompt.
+	TakesTyping bool
 	// IsHeading is set for the title of the items below it. It cannot be selected.
 	IsHeading bool
 }
 
-// command returns the line of the item, with the first of its endings.
-func (it Item) command() command.Line {
-	if len(it.endings) > 0 {
-		it.Line += it.endings[0]
+// Command returns the line of the item, with the first of its endings.
+func (it Item) Command() command.Line {
+	if len(it.Endings) > 0 {
+		it.Line += it.Endings[0]
 	}
 	return command.Read(it.Line)
 }
 
-// disabledBy returns the item with a reason against it, "" for none. An earlier reason stays.
-func (it Item) disabledBy(why string) Item {
-	it.disabled = cmp.Or(it.disabled, why)
+// DisabledBy returns the item with a reason against it, "" for none. An earlier reason stays.
+func (it Item) DisabledBy(why string) Item {
+	it.Disabled = cmp.Or(it.Disabled, why)
 	return it
 }
 
 // OpenMenu shows a menu above the screen. It must have at least one item.
-func (m *Model) OpenMenu(menu Menu) { m.overlay = &menu }
+func (m *Model) OpenMenu(menu Menu) { m.Overlay = &menu }
 
 // AskBeforeLoss opens a menu with an item that loses something. It adds an item that does nothing, and selects that one. So
 // enter alone loses nothing.
@@ -93,14 +98,14 @@ func (m *Model) AskBeforeLoss(title string, items func(m *Model) []Item) {
 func (me *Menu) shownItems(m *Model) []Item {
 	all := me.Items(m)
 	allowed := slices.DeleteFunc(slices.Clone(all), func(it Item) bool { return m.mode.WhyForbidden(m, it.Line) != "" })
-	if allowed = dropEmptyGroups(allowed); len(allowed) == 0 {
-		return dropEmptyGroups(all)
+	if allowed = DropEmptyGroups(allowed); len(allowed) == 0 {
+		return DropEmptyGroups(all)
 	}
 	return allowed
 }
 
-// dropEmptyGroups returns the items without the headings that have no item below them.
-func dropEmptyGroups(items []Item) (kept []Item) {
+// DropEmptyGroups returns the items without the headings that have no item below them.
+func DropEmptyGroups(items []Item) (kept []Item) {
 	for i, it := range items {
 		if hasItem := i+1 < len(items) && !items[i+1].IsHeading; !it.IsHeading || hasItem {
 			kept = append(kept, it)
@@ -109,8 +114,8 @@ func dropEmptyGroups(items []Item) (kept []Item) {
 	return kept
 }
 
-// selected returns the selected one of the items. They can become fewer while the menu is open, as when a student leaves.
-func (me *Menu) selected(items []Item) int {
+// Selected returns the selected one of the items. They can become fewer while the menu is open, as when a student leaves.
+func (me *Menu) Selected(items []Item) int {
 	at := min(me.At, len(items)-1)
 	if items[at].IsHeading {
 		return at + 1
@@ -118,49 +123,49 @@ func (me *Menu) selected(items []Item) int {
 	return at
 }
 
-func (me *Menu) key(m *Model, k tea.KeyMsg) {
+func (me *Menu) Press(m *Model, k tea.KeyMsg) {
 	items := me.shownItems(m)
-	me.At, me.refused = me.selected(items), ""
+	me.At, me.Refused = me.Selected(items), ""
 	isText := k.Type == tea.KeyRunes && !k.Alt && !slices.ContainsFunc(items, hasKey(k))
-	if last := items[len(items)-1]; last.takesTyping && isText {
+	if last := items[len(items)-1]; last.TakesTyping && isText {
 		m.openPromptFor(last)
-		m.overlay.key(m, k)
+		m.Overlay.Press(m, k)
 		return
 	}
 	if me.selectNumber(items, say.Narrow(k.String())) {
 		return
 	}
-	switch m.Keys.actionIn(inMenu, k) {
+	switch m.Keys.ActionIn(InMenu, k) {
 	case keyaction.MenuDown:
-		me.move(items, 1)
+		me.Move(items, 1)
 	case keyaction.MenuUp:
-		me.move(items, -1)
+		me.Move(items, -1)
 	case keyaction.MenuFirst:
 		me.At = len(items) - 1
-		me.move(items, 1)
+		me.Move(items, 1)
 	case keyaction.MenuLast:
 		me.At = 0
-		me.move(items, -1)
+		me.Move(items, -1)
 	case keyaction.MenuChoose:
-		me.click(m, me.At)
+		me.Choose(m, me.At)
 	case keyaction.MenuClose:
-		m.overlay = nil
+		m.Overlay = nil
 	case keyaction.MenuNextNode:
 		me.moveSideways(m, items[me.At], 1)
 	case keyaction.MenuPreviousNode:
 		me.moveSideways(m, items[me.At], -1)
 	default:
-		me.refused = m.askForLatin(k)
+		me.Refused = m.askForLatin(k)
 		me.otherKey(m, k)
 	}
 }
 
 // moveSideways changes the value of an item, or else selects another node.
 func (me *Menu) moveSideways(m *Model, it Item, by int) {
-	if it.turn == nil {
+	if it.Turn == nil {
 		me.moveNode(m, by)
-	} else if err := it.turn(by); err != nil {
-		me.refused = m.Say(err)
+	} else if err := it.Turn(by); err != nil {
+		me.Refused = m.Say(err)
 	}
 }
 
@@ -172,10 +177,10 @@ func (me *Menu) otherKey(m *Model, k tea.KeyMsg) {
 	case shown >= 0:
 		me.chooseNow(m, shown)
 	case hidden >= 0:
-		m.overlay = nil // it would cover the reason
+		m.Overlay = nil // it would cover the reason
 		m.Status.ShowError(m.mode.WhyForbidden(m, all[hidden].Line))
-	case me.OpenedBy != nil && m.Keys.actionIn(onLesson, k) == me.OpenedBy:
-		m.overlay = nil
+	case me.OpenedBy != nil && m.Keys.ActionIn(OnLesson, k) == me.OpenedBy:
+		m.Overlay = nil
 	}
 }
 
@@ -196,8 +201,8 @@ func (me *Menu) selectNumber(items []Item, key string) bool {
 	return false
 }
 
-// move selects the next item, or the previous one if by is -1. The first item follows the last one.
-func (me *Menu) move(items []Item, by int) {
+// Move selects the next item, or the previous one if by is -1. The first item follows the last one.
+func (me *Menu) Move(items []Item, by int) {
 	for range items {
 		me.At = (me.At + by + len(items)) % len(items)
 		if !items[me.At].IsHeading {
@@ -206,31 +211,30 @@ func (me *Menu) move(items []Item, by int) {
 	}
 }
 
-// click chooses item i. If the menu shows its offer to run the cluster first, click accepts that.
-func (me *Menu) click(m *Model, i int) {
-	if i == me.At && me.shownItems(m)[i].runsFirst {
-		me.chooseAfterRun(m)
+// Choose chooses item i. If the menu shows its offer to run the cluster first, Choose accepts that.
+func (me *Menu) Choose(m *Model, i int) {
+	if i == me.At && me.shownItems(m)[i].RunsFirst {
+		me.ChooseAfterRun(m)
 	} else {
 		me.chooseNow(m, i)
 	}
 }
 
-// chooseNow runs the command of item i. If the command is not complete, it offers the usual endings or opens the prompt. If the
+// chooseNow runs the command of item i. If the command is not complete, it opens the prompt. If the
 // item is disabled or forbidden, it shows the reason.
 func (me *Menu) chooseNow(m *Model, i int) {
 	me.At = i
 	it := me.shownItems(m)[i]
-	if why := m.mode.WhyForbidden(m, it.Line); why != "" && it.disabled == "" {
-		m.overlay = nil // it would cover the reason
+	if why := m.mode.WhyForbidden(m, it.Line); why != "" && it.Disabled == "" {
+		m.Overlay = nil // it would cover the reason
 		m.Status.ShowError(why)
 		return
 	}
-	it = withArguments(m, it)
-	if it.disabled != "" {
-		me.refused = m.Status.Join(it.disabled, it.remedy)
+	if it.Disabled != "" {
+		me.Refused = m.Status.Join(it.Disabled, it.Remedy)
 		return
 	}
-	m.overlay = nil
+	m.Overlay = nil
 	switch {
 	case it.Act != nil:
 		it.Act(m)
@@ -241,27 +245,27 @@ func (me *Menu) chooseNow(m *Model, i int) {
 	}
 }
 
-// wheel moves in the menu, and stops at the first and the last item.
-func (me *Menu) wheel(m *Model, by int) {
+// Scroll moves in the menu, and stops at the first and the last item.
+func (me *Menu) Scroll(m *Model, by int) {
 	if !m.appearance.touch { // a swipe is slower than the wheel
 		by /= wheelRows
 	}
 	items := me.shownItems(m)
-	me.At, me.refused = min(max(me.selected(items)+by, 0), len(items)-1), ""
+	me.At, me.Refused = min(max(me.Selected(items)+by, 0), len(items)-1), ""
 	switch {
 	case !items[me.At].IsHeading:
 	case by < 0 && me.At > 0:
-		me.move(items, -1)
+		me.Move(items, -1)
 	default:
-		me.move(items, 1)
+		me.Move(items, 1)
 	}
 }
 
-func (me *Menu) show(m *Model, f *frame.Frame) {
+func (me *Menu) Show(m *Model, f *frame.Frame) {
 	items := me.shownItems(m)
-	at := me.selected(items)
-	d := &frame.Dialog{Title: me.Title, Chosen: at, Note: items[at].About, Keys: m.Keys.placeHints(inMenu)}
-	if me.aboutNode {
+	at := me.Selected(items)
+	d := &frame.Dialog{Title: me.Title, Chosen: at, Note: items[at].About, Keys: m.Keys.placeHints(InMenu)}
+	if me.AboutNode {
 		d.Keys = append(d.Keys, frame.Hint{Key: m.Keys.Of(keyaction.MenuPreviousNode) + " " + m.Keys.Of(keyaction.MenuNextNode), Does: m.Within("key", "other node"), Action: keyaction.MenuNextNode.Name()})
 	}
 	for _, it := range items {
@@ -271,21 +275,118 @@ func (me *Menu) show(m *Model, f *frame.Frame) {
 		}
 		forbidden := Unless(m.mode.WhyForbidden(m, it.Line) == "", m.T("the task does not allow it"))
 		d.Menu = append(d.Menu, frame.MenuItem{
-			Key: it.Key, Does: it.Does, Name: it.Name, Line: line, Disabled: cmp.Or(it.disabled, forbidden),
+			Key: it.Key, Does: it.Does, Name: it.Name, Line: line, Disabled: cmp.Or(it.Disabled, forbidden),
 			About: it.About, IsHeading: it.IsHeading,
 		})
 	}
 	if f.Touch { // a tap chooses an item at once, so each one has its own description
 		d.Note = ""
 	}
-	if warning := items[at].warning; warning != "" {
+	if warning := items[at].Warning; warning != "" {
 		d.Note, d.Warns = warning, true
 	}
-	if items[at].runsFirst {
-		d.Note = m.Status.Join(items[at].disabled, items[at].remedy)
+	if items[at].RunsFirst {
+		d.Note = m.Status.Join(items[at].Disabled, items[at].Remedy)
 	}
-	if me.refused != "" {
-		d.Note, d.Warns = me.refused, true
+	if me.Refused != "" {
+		d.Note, d.Warns = me.Refused, true
 	}
 	f.Dialog = d
 }
+
+// maxElections is the number of election timeouts for which a request waits.
+const maxElections = 20
+
+// TicksToWait returns the limit for the "until" of a key.
+func TicksToWait(m *Model) int {
+	const maxTicks = 100_000
+	return min(maxElections*m.Viewer.State().Settings.Election, maxTicks)
+}
+
+// untilLeaderIsReady returns the command that runs until a leader accepts puts and membership changes.
+func untilLeaderIsReady(m *Model) string {
+	applied := "applied"
+	if m.Viewer.RunsProgram() { // its own index is unknown
+		applied = "raftApplied"
+	}
+	return fmt.Sprintf("until leader != 0 && node(leader).transferee == 0 && node(leader).%s >= node(leader).pendingConfIndex within %d",
+		applied, TicksToWait(m))
+}
+
+// finishTick is the command that ends the present tick, so that the request begins in a cluster at rest.
+const finishTick = "run 0 settled"
+
+// CanRunFirst reports whether the screen offers to run the cluster until an obstacle is gone.
+func (m *Model) CanRunFirst(o offer.Obstacle) bool {
+	if o.Remedy != offer.Elect && o.Remedy != offer.Finish || m.mode.Traits().RealTime {
+		return false
+	}
+	isAllowed := m.mode.WhyForbidden(m, untilLeaderIsReady(m)) == "" && m.mode.WhyForbidden(m, finishTick) == ""
+	return isAllowed && canStep(m) && !m.needsRestart() && !m.needsHealing()
+}
+
+// runFirst runs the cluster until a leader is ready, and then makes a request. The selected node and the size of the steps stay.
+func (m *Model) runFirst(request Action) {
+	selected, byTicks, before := m.Viewer.Selected(), m.Viewer.ByTicks(), m.Viewer.At()
+	m.Begin(untilLeaderIsReady(m), func(out Outcome) {
+		switch {
+		case errors.As(out.Err, new(*command.Unmet)):
+			m.Status.ShowError(m.F("no leader is ready by tick %d; %s and then why leader explains it", m.Viewer.View().Tick, m.Keys.Of(keyaction.Command)))
+		case out.Err != nil:
+			m.failBeforeRequest(out)
+		default:
+			m.Begin(finishTick, func(out Outcome) {
+				if out.Err != nil {
+					m.failBeforeRequest(out)
+					return
+				}
+				m.Viewer.MoveFrame(selected)
+				m.Viewer.ShowTicks(byTicks)
+				m.Status.ShowPrelude(describeRun(m, before))
+				m.continuesKey = m.Viewer.At() != before
+				request(m)
+				m.continuesKey = false
+			}, session.UntilFlood, session.Continued)
+		}
+	}, session.UntilFlood)
+}
+
+// describeRun says why the screen has gone from the step `before` to the shown one.
+func describeRun(m *Model, before int) string {
+	way := m.Say(m.Viewer.Situation().Distance(before))
+	if way == "" {
+		way = m.Status.Steps(m.Viewer.At() - before)
+	}
+	if m.Viewer.Summary().Count(moment.Elected, before+1, m.Viewer.At()+1) == 0 {
+		return m.F("First, %s ran until the leader was ready.", way)
+	}
+	return m.F("First, %s ran, in which %v was elected.", way, m.Viewer.View().Leader())
+}
+
+// failBeforeRequest shows what has ended the run for a leader, such as a breakpoint.
+func (m *Model) failBeforeRequest(out Outcome) {
+	m.Fail(out, 0)
+	m.Status.Prepend(m.T("your request was not sent"))
+}
+
+// ChooseAfterRun runs the cluster, and then chooses the selected item of the menu. If that is still disabled, the menu says why.
+func (me *Menu) ChooseAfterRun(m *Model) {
+	m.Overlay = nil
+	m.InTurn(func(m *Model) {
+		m.runFirst(func(m *Model) {
+			m.Overlay = me
+			me.chooseNow(m, me.Selected(me.shownItems(m)))
+		})
+	})
+}
+
+// moveNode selects the next node for the items, or the previous one if by is -1.
+func (me *Menu) moveNode(m *Model, by int) {
+	if me.AboutNode {
+		m.Viewer.SelectByHand(neighbour(&m.Viewer, by))
+		m.Status.ShowNote(m.F("%v selected", m.Viewer.Selected())) // an older note can name another node
+	}
+}
+
+// GroupLine returns a command for some nodes. chosen and others are lists such as "1,2".
+type GroupLine func(chosen, others string) string

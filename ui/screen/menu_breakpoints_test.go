@@ -11,6 +11,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/code/nodecode"
 	"raftviz/ui/internal/scene"
+	"raftviz/ui/screen/keyaction"
 )
 
 func TestTheMenuStopsAtTheNextRefusedMsgApp(t *testing.T) {
@@ -43,11 +44,11 @@ func TestTheMenuOffersTheSelectedItem(t *testing.T) {
 	offered := ""
 	for _, key := range []string{"1", "2", "3"} {
 		s.Press(key)
-		for _, area := range s.M.drawn().HitAreas {
+		for _, area := range s.M.Drawn().HitAreas {
 			if slices.Contains([]frame.Kind{frame.ReadyField, frame.Code, frame.Message, frame.Entry}, area.Item.Kind) {
 				s.M.Viewer.Focus(area.Pane)
 				s.M.Viewer.Select(area.Pane, area.Item)
-				offered += offerStops(s.M)[2].Line + "\n"
+				offered += menuOf(s.M, keyaction.Breakpoint)[2].Line + "\n"
 			}
 		}
 	}

@@ -12,6 +12,7 @@ import (
 
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
+	"raftviz/ui/screen/keyaction"
 )
 
 // openByHand returns the program after the user has chosen "Step by hand".
@@ -180,7 +181,10 @@ func TestAnAttemptThatSendsNoSnapshotOffersTheMenu(t *testing.T) {
 
 func TestEachFaultHasItsOwnKey(t *testing.T) {
 	used := map[string]string{}
-	for _, it := range faultsOf(elected(t, 80, 24).M, 1) {
+	for _, it := range menuOf(elected(t, 80, 24).M, keyaction.Faults) {
+		if it.IsHeading {
+			continue
+		}
 		if other, isUsed := used[it.Key]; isUsed {
 			t.Errorf("%q and %q have the key %s", other, it.Does, it.Key)
 		}

@@ -4,13 +4,15 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"raftviz/ui/screen/keyaction"
 )
 
 func TestEachItemOfTheWatchMenuSetsAWatchWithItsValue(t *testing.T) {
 	s := afterElection(t, 120, 35)
 	for range s.M.Viewer.View().Nodes {
 		s.Press("tab")
-		for _, it := range watchItems(s.M) {
+		for _, it := range menuOf(s.M, keyaction.Breakpoint, "w") {
 			if it.IsHeading || it.Complete {
 				continue
 			}

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"raftviz/cluster/labtest"
-	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 	"raftviz/ui/internal/pane/offer"
 	"raftviz/ui/screen/keyaction"
@@ -31,7 +30,7 @@ func TestLeadershipCanBeTransferredToAFollowerOfARemoteLeader(t *testing.T) {
 // unless it warns of that.
 func walkMenu(t *testing.T, path string, reach func() *screen) {
 	first := reach()
-	menu, isMenu := first.M.overlay.(*Menu)
+	menu, isMenu := first.M.Overlay.(*Menu)
 	if !isMenu {
 		if first.M.Status.Current().Error {
 			t.Errorf("%s is offered, and refused: %s", path, first.M.Status.Current().Note)
@@ -40,16 +39,16 @@ func walkMenu(t *testing.T, path string, reach func() *screen) {
 	}
 	for i, it := range menu.shownItems(first.M) {
 		reopens := strings.ContainsAny(it.Does, "○✓") && strings.Count(path, "○") > 0 || strings.Contains(it.Does, "but not all")
-		if it.disabled != "" || it.IsHeading || reopens {
+		if it.Disabled != "" || it.IsHeading || reopens {
 			continue
 		}
 		choose := func() *screen {
 			s := reach()
-			s.M.overlay.(*Menu).At = i
+			s.M.Overlay.(*Menu).At = i
 			s.Press("enter")
 			return s
 		}
-		if it.warning != "" && !it.Complete {
+		if it.Warning != "" && !it.Complete {
 			choose().checkChangeIsReplaced()
 			continue
 		}
@@ -59,13 +58,13 @@ func walkMenu(t *testing.T, path string, reach func() *screen) {
 
 func TestEachOfferedRowOfAMenuIsAccepted(t *testing.T) {
 	t.Parallel()
-	keys := slices.DeleteFunc(keyTable(), func(b binding) bool {
-		if b.place != onMain || b.id == keyaction.Quit || b.id == keyaction.HomeScreen {
+	keys := slices.DeleteFunc(keyTable(), func(b Binding) bool {
+		if b.Place != OnMain || b.ID == keyaction.Quit || b.ID == keyaction.HomeScreen {
 			return true
 		}
 		s := openToTick(t, "run 16 settled", "put x 1", "ready 3")
-		s.Press(s.M.Keys.row(b.id).firstKey()...)
-		_, isMenu := s.M.overlay.(*Menu)
+		s.Press(s.M.Keys.Row(b.ID).FirstKey()...)
+		_, isMenu := s.M.Overlay.(*Menu)
 		return !isMenu
 	})
 	if len(keys) < 4 {
@@ -80,10 +79,10 @@ func TestEachOfferedRowOfAMenuIsAccepted(t *testing.T) {
 				}
 				reach := func() *screen {
 					s := openToTick(t, labtest.Lines(strings.Replace(state, "LED", "settle; campaign 1; settle; run 1", 1))...)
-					s.Press(s.M.Keys.row(b.id).firstKey()...)
+					s.Press(s.M.Keys.Row(b.ID).FirstKey()...)
 					return s
 				}
-				if reach().M.overlay != nil {
+				if reach().M.Overlay != nil {
 					walkMenu(t, b.key, reach)
 				}
 			})
@@ -96,13 +95,5 @@ func TestTheRefusalOfATimeoutNamesTheSetting(t *testing.T) {
 	s.Enter("timeout 1 3")
 	if !strings.Contains(s.M.Status.Current().Note, `10-19 is allowed; "cluster election=N"`) {
 		t.Errorf("the refusal is %q", s.M.Status.Current().Note)
-	}
-}
-
-func TestTheMenuOfTimeoutsSpansRaftsRange(t *testing.T) {
-	for election, want := range map[int]string{2: "2 3", 10: "10 11 12 13 14 15 16 17 18 19", 100: "100 111 122 133 144 155 166 177 188 199"} {
-		if got := strings.Join(timeouts(setting.Settings{Election: election}), " "); got != want {
-			t.Errorf("election=%d: %s, want %s", election, got, want)
-		}
 	}
 }

@@ -44,8 +44,8 @@ type Mode interface {
 	Shelve() (resume Action)
 	// isWork reports whether the user has made the commands of the cluster, and so may want to save them.
 	isWork(s cmdrunner.State) bool
-	// welcome is called when the user sees the cluster for the first time, after the home screen.
-	welcome(m *Model)
+	// Welcome is called when the user sees the cluster for the first time, after the home screen.
+	Welcome(m *Model)
 }
 
 // modeInput is how a mode takes keys, clicks and lines.
@@ -79,8 +79,8 @@ type modePlaying interface {
 	Stay(m *Model) time.Duration
 	// News returns the step whose events an empty status row names, 0 for none.
 	News(m *Model) int
-	// tell says what happens at the shown step: see Model.tell.
-	tell(m *Model, before int)
+	// Tell says what happens at the shown step: see Model.tell.
+	Tell(m *Model, before int)
 }
 
 // modeSharing is how a mode appears outside its screen.
@@ -109,18 +109,18 @@ type modeTeaching interface {
 
 // Traits are the facts about a mode that never change.
 type Traits struct {
-	// realTime is set if the cluster makes steps by the wall clock, and ReadOnly if the user cannot make any.
-	realTime, ReadOnly bool
-	// narrated is set if the status row says what happens in the cluster.
-	narrated bool
+	// RealTime is set if the cluster makes steps by the wall clock, and ReadOnly if the user cannot make any.
+	RealTime, ReadOnly bool
+	// Narrated is set if the status row says what happens in the cluster.
+	Narrated bool
 	// saves is set if the user loses their commands unless they save them.
 	saves bool
 	// Reopens is set if the user can open the same screen again from the home screen.
 	Reopens bool
 	// Resumes is set if the user's position is saved, so that another such screen can replace this one.
 	Resumes bool
-	// byHand is set for the cluster that the home screen offers for stepping by hand.
-	byHand bool
+	// ByHand is set for the cluster that the home screen offers for stepping by hand.
+	ByHand bool
 	// CopiesPlay is set while the screen shows the steps that another screen plays.
 	CopiesPlay bool
 	// HidesBranches is set if the mode makes branches that the user need not know.
@@ -156,11 +156,11 @@ func whyFixed(m *Model) string { return m.mode.WhyFixed(m) }
 // Away reports whether the screen shows another state of the cluster than its mode is about.
 func (m *Model) Away() bool { return m.mode.WayBack(m) != nil }
 
-// hasLesson reports whether the screen shows the text of a lesson, with its own keys.
-func (m *Model) hasLesson() bool { return m.mode.Lesson() != nil }
+// HasLesson reports whether the screen shows the text of a lesson, with its own keys.
+func (m *Model) HasLesson() bool { return m.mode.Lesson() != nil }
 
 // arrived reports whether the mode has run the commands that lead to its place.
-func (m *Model) arrived() bool { return !m.hasLesson() || !m.mode.Lesson().Running }
+func (m *Model) arrived() bool { return !m.HasLesson() || !m.mode.Lesson().Running }
 
 // labMode is a cluster in virtual time, which makes steps when the user asks for them.
 type labMode struct {
@@ -176,7 +176,7 @@ func (l labMode) Traits() Traits {
 }
 
 func (labMode) Start(m *Model, lines []string) {
-	if !m.engine.Copied() {
+	if !m.Engine.Copied() {
 		m.runScript(lines, true)
 		return
 	}
@@ -243,7 +243,7 @@ func (labMode) PlayMoves(*Model, string, int) {}
 
 func (labMode) News(*Model) int { return 0 }
 
-func (labMode) welcome(*Model) {}
+func (labMode) Welcome(*Model) {}
 
 func (labMode) Suggestions(*Model, string) []string { return nil }
 

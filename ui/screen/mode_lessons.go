@@ -37,7 +37,7 @@ const presentKey = "p"
 // OpenLessonList is OpenMenu for lessons. present has the action that presents each one, by the index of its item. Only a
 // user who is alone at a terminal gets it: the notes need a file, and a class has its presenter.
 func (m *Model) OpenLessonList(menu Menu, present map[int]Action) {
-	if !m.canPresent() {
+	if !m.CanPresent() {
 		present = nil
 	}
 	if m.presentsChoice {
@@ -47,26 +47,26 @@ func (m *Model) OpenLessonList(menu Menu, present map[int]Action) {
 		}
 		menu.Items = func(*Model) []Item { return items }
 	}
-	m.overlay = &lessonList{menu, present}
+	m.Overlay = &lessonList{menu, present}
 }
 
-// canPresent reports whether the user can present a lesson from the list.
-func (m *Model) canPresent() bool {
+// CanPresent reports whether the user can present a lesson from the list.
+func (m *Model) CanPresent() bool {
 	user := m.role.Rights()
-	return user.Files && !user.InClass && !inPage
+	return user.Files && !user.InClass && !InPage
 }
 
-func (l *lessonList) key(m *Model, k tea.KeyMsg) {
-	if present := l.present[l.At]; present != nil && k.String() == presentKey && m.Keys.boundIn(inMenu, k) == nil {
-		m.overlay = nil
+func (l *lessonList) Press(m *Model, k tea.KeyMsg) {
+	if present := l.present[l.At]; present != nil && k.String() == presentKey && m.Keys.boundIn(InMenu, k) == nil {
+		m.Overlay = nil
 		present(m)
 		return
 	}
-	l.Menu.key(m, k)
+	l.Menu.Press(m, k)
 }
 
-func (l *lessonList) show(m *Model, f *frame.Frame) {
-	l.Menu.show(m, f)
+func (l *lessonList) Show(m *Model, f *frame.Frame) {
+	l.Menu.Show(m, f)
 	if keys := f.Dialog.Keys; l.present[l.At] != nil {
 		f.Dialog.Keys = slices.Insert(keys, min(1, len(keys)), frame.Hint{Key: presentKey, Does: m.Within("key", "present")})
 	}

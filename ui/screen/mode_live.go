@@ -48,7 +48,7 @@ type liveMode struct {
 }
 
 func (*liveMode) Traits() Traits {
-	return Traits{realTime: true, Back: "Back to your cluster", Newest: "this is the newest step",
+	return Traits{RealTime: true, Back: "Back to your cluster", Newest: "this is the newest step",
 		Past: "You can look at older steps, but commands work only at the newest one."}
 }
 
@@ -69,7 +69,7 @@ func (l *liveMode) Show(m *Model, f *frame.Frame) {
 
 func (l *liveMode) Describe(m *Model, out Outcome, s *frame.Status) {
 	switch back := out.Moved && m.Viewer.Past(); {
-	case out.Text == toNewest:
+	case out.Text == ToNewest:
 		*s = frame.Status{Note: m.T("the screen follows the newest step")}
 	case back && out.State.Paused:
 		s.Note = m.F("%s plays the recorded steps; the cluster is paused", m.Keys.Of(keyaction.Play))
@@ -78,14 +78,14 @@ func (l *liveMode) Describe(m *Model, out Outcome, s *frame.Status) {
 	case s.Note != "":
 	case out.State.Paused:
 		s.Note = m.Keys.pausedNote()
-		l.tell(m, m.Viewer.At())
+		l.Tell(m, m.Viewer.At())
 	default:
 		s.Note = m.T("the cluster is running")
 	}
 }
 
-// tell says what happens at the shown step while the cluster is paused.
-func (l *liveMode) tell(m *Model, _ int) {
+// Tell says what happens at the shown step while the cluster is paused.
+func (l *liveMode) Tell(m *Model, _ int) {
 	if !m.narrates() {
 		if c := m.caption(subject.Voice{}); c.Topic == subject.Ready || c.Topic == subject.Tick && m.Viewer.Past() {
 			m.showCaption(c, "")
@@ -104,11 +104,11 @@ func (l *liveMode) tell(m *Model, _ int) {
 // poll reads the state of the live cluster when the next frame is due.
 func (l *liveMode) poll(m *Model) {
 	m.Async(tea.Tick(player.Frame, func(time.Time) tea.Msg {
-		command := m.engine.Last()
-		now := m.engine.Snapshot()
-		return timer(func() {
+		command := m.Engine.Last()
+		now := m.Engine.Snapshot()
+		return Timer(func() {
 			l.poll(m)
-			if m.engine.Last() == command { // else a command has ended meanwhile, and the state is stale
+			if m.Engine.Last() == command { // else a command has ended meanwhile, and the state is stale
 				l.polled(m, now)
 			}
 		})
@@ -136,7 +136,7 @@ func (l *liveMode) polled(m *Model, now cmdrunner.Outcome) {
 	}
 	m.noteLivePause(ran)
 	if m.Status.Current().Explains && (at != before || !m.Viewer.State().Paused) { // a client can send a request, or resume the cluster
-		l.tell(m, m.Viewer.At())
+		l.Tell(m, m.Viewer.At())
 	}
 	if len(l.Warnings) > 0 {
 		m.Status.ShowError(m.Say(<-l.Warnings))

@@ -56,7 +56,7 @@ func startLiveFlowWith(t *testing.T, wait time.Duration) *flow {
 			t.Error(err)
 		}
 	})
-	m, err := Options{Role: localUser{}, Live: &Live{Session: session.Live(c.Lab()), About: "here", Hint: "say hello"}}.model()
+	m, err := equippedModel(Options{Role: localUser{}, Live: &Live{Session: session.Live(c.Lab()), About: "here", Hint: "say hello"}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -153,7 +153,7 @@ func TestKeysOfALabAreRefusedInALiveCluster(t *testing.T) {
 	fl.Press("esc")
 	fl.WaitFor("the cluster is paused; P resumes it")
 	m := fl.quitLive()
-	for _, l := range m.helpPage(textWidth(m)).lines {
+	for _, l := range wholeHelp(m) {
 		for _, p := range l {
 			for _, ofLab := range []string{"go to another branch, rename or delete it", "start a cluster: seed, nodes, PreVote …"} {
 				if p.Text == ofLab {
@@ -231,7 +231,7 @@ func TestAPollDoesNotUndoACommandThatRanAfterIt(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer c.Close()
-	m, err := Options{Role: localUser{}, Live: &Live{Session: session.Live(c.Lab())}}.model()
+	m, err := equippedModel(Options{Role: localUser{}, Live: &Live{Session: session.Live(c.Lab())}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -28,7 +28,7 @@ import (
 type narrator struct {
 	labMode
 	// example is nil if the user steps by hand. script has its lines.
-	example *example
+	example *Example
 	script  []string
 	// guides is set for a lab from the home screen. It plays quickly up to the first election, and pauses at the end of each part
 	// of the story. Other labs play on, because their clients may wait.
@@ -55,8 +55,8 @@ type narrator struct {
 
 func (n *narrator) Traits() Traits {
 	t := n.labMode.Traits()
-	t.narrated, t.Reopens, t.byHand = true, n.example != nil, n.example == nil && n.guides
-	if n.example != nil && n.example != &examples[0] { // after the election, users go on with its cluster
+	t.Narrated, t.Reopens, t.ByHand = true, n.example != nil, n.example == nil && n.guides
+	if n.example != nil && n.example != &Examples[0] { // after the election, users go on with its cluster
 		t.Back = say.Word("Back to the example")
 	}
 	return t
@@ -66,10 +66,10 @@ func (n *narrator) Start(m *Model, lines []string) {
 	switch {
 	case n.example == nil && len(lines) == 1 && lines[0] != "": // a new cluster
 		m.Begin(lines[0], func(out Outcome) {
-			m.markAllSaved()
-			m.report(out, 0)
-			if !m.hasResult(out) && m.home == nil {
-				n.welcome(m)
+			m.MarkAllSaved()
+			m.Report(out, 0)
+			if !m.hasResult(out) && m.Home == nil {
+				n.Welcome(m)
 			}
 		})
 	case n.example == nil:
@@ -89,17 +89,17 @@ func (n *narrator) run(m *Model, lines []script.Line) {
 		m.Begin(fmt.Sprintf("goto %d", n.ends[0]), func(Outcome) {
 			e := n.example
 			n.lab, m.Player.Speed = m.Viewer.Lab(), e.playSpeed()
-			m.Viewer.SetView(e.view)
+			m.Viewer.SetView(e.View)
 			n.paused = n.paused || e.speed == byTicks
 			m.Viewer.ShowTicks(e.speed == byTicks)
-			m.markAllSaved()
+			m.MarkAllSaved()
 			if n.paused {
 				m.Status.Clear()
 			} else {
 				m.Viewer.MoveFrame(m.Viewer.Situation().BeforePlaying())
 				m.startPlaying()
 			}
-			n.tell(m, m.Viewer.At())
+			n.Tell(m, m.Viewer.At())
 			m.scheduleSteps()
 		})
 		return
@@ -155,7 +155,7 @@ func (n *narrator) PlayNext(m *Model) {
 		return
 	}
 	for left := m.Player.Steps(); left > 0 && m.Player.On() && !m.Busy(); left-- {
-		m.playOn(1)
+		m.PlayOn(1)
 	}
 }
 
@@ -163,7 +163,7 @@ func (n *narrator) PlayNext(m *Model) {
 // while the user reads the second half: those sentences stay for several steps.
 func (n *narrator) readingTime(m *Model) time.Duration {
 	whole := columnTime * time.Duration(grid.Width(m.Status.Current().Note)*int(n.example.playSpeed())/int(m.Player.Speed))
-	if n.example == &examples[0] && m.Viewer.View().Leader() == 0 {
+	if n.example == &Examples[0] && m.Viewer.View().Leader() == 0 {
 		return whole / 2
 	}
 	return whole
@@ -194,17 +194,17 @@ func isOfPlayer(line command.Line) bool {
 
 // narrates reports whether the status row tells the story of the cluster.
 func (m *Model) narrates() bool {
-	return m.showsFinding() || m.mode.Traits().narrated || m.mode.Traits().realTime && m.Viewer.State().Paused
+	return m.ShowsFinding() || m.mode.Traits().Narrated || m.mode.Traits().RealTime && m.Viewer.State().Paused
 }
 
-// tell shows in the status row what happens at the shown step, and what the user can do next. before is the step
+// Tell shows in the status row what happens at the shown step, and what the user can do next. before is the step
 // that was shown before. If the cluster plays, tell pauses it at the end of each part of the story.
-func (m *Model) tell(before int) {
-	if m.showsFinding() {
+func (m *Model) Tell(before int) {
+	if m.ShowsFinding() {
 		m.explored.tell(m)
 		return
 	}
-	m.mode.tell(m, before)
+	m.mode.Tell(m, before)
 }
 
 // sentence returns the text of a line of the story at the shown step. The user first gets the news, also if a command has run
@@ -219,7 +219,7 @@ func (n *narrator) sentence(m *Model, l story.Line) (text string, routine bool) 
 	return text, false
 }
 
-func (n *narrator) tell(m *Model, before int) {
+func (n *narrator) Tell(m *Model, before int) {
 	now := storyAt(&m.Viewer, m.Viewer.At())
 	if n.guides && m.Player.On() && !m.Viewer.Past() && now.Ended && !storyAt(&m.Viewer, before).Ended {
 		m.pauseAtStep()
@@ -252,11 +252,11 @@ func (n *narrator) tell(m *Model, before int) {
 // story has ended.
 func (n *narrator) adviseAfterTick(m *Model, ended bool) string {
 	switch {
-	case n.Traits().byHand && m.Viewer.Situation().Tick.HasWholeElection():
+	case n.Traits().ByHand && m.Viewer.Situation().Tick.HasWholeElection():
 		return m.F("Press %s for its Readies.", m.Keys.Of(keyaction.PreviousReady))
 	case m.Viewer.Past():
 	case m.needsRestart() || m.needsHealing():
-		return m.F("There is no majority: %s.", m.howToGoOn(offer.Wait))
+		return m.F("There is no majority: %s.", m.HowToGoOn(offer.Wait))
 	case ended && !m.hasFault():
 		return n.proposals.once(m.Viewer.At(), adviseAfterOwnSnapshot(m))
 	}
@@ -271,16 +271,16 @@ func (n *narrator) noteSaid(text string, at int) {
 
 const wordOnReady say.Word = "A Ready is raft's list of things to do: save, send, apply."
 
-// welcome says how to begin with a new cluster.
-func (n *narrator) welcome(m *Model) {
-	if n.Traits().byHand {
+// Welcome says how to begin with a new cluster.
+func (n *narrator) Welcome(m *Model) {
+	if n.Traits().ByHand {
 		m.openExactIfFree()
 	}
 	if text := welcomeClient(m); text != "" {
 		m.Status.Explain(text)
 		return
 	}
-	n.hints.once(m.Viewer.At(), howToStep(m))
+	n.hints.once(m.Viewer.At(), HowToStep(m))
 	if n.byTicks {
 		m.Viewer.ShowTicks(true)
 		m.Status.Explain(m.F("Nobody leads yet. Press %s for one tick: each timer counts up, and messages arrive. A message takes one tick.", m.Keys.Of(keyaction.NextTick)))
@@ -307,7 +307,7 @@ func keyToGoOn(m *Model) string {
 	return m.F("Press %s for the next Ready.", m.Keys.Of(keyaction.NextReady))
 }
 
-func howToStep(m *Model) string {
+func HowToStep(m *Model) string {
 	return m.F("Press %s for the next Ready, %s for one step, or %s to play on.", m.Keys.Of(keyaction.NextReady), m.Keys.Of(keyaction.Step), m.Keys.Of(keyaction.Play))
 }
 
@@ -337,11 +337,11 @@ func (n *narrator) advice(m *Model, ended, routine bool) string {
 	case hasStepped(m): // somebody who steps knows these keys
 		return ""
 	case n.example != nil && !m.Viewer.Past(): // its user expects that it plays by itself
-		return n.proposals.once(m.Viewer.At(), howToStep(m))
+		return n.proposals.once(m.Viewer.At(), HowToStep(m))
 	case !m.Viewer.Past() && showsRequest(m):
-		return keyAfterRequest(m)
+		return KeyAfterRequest(m)
 	}
-	return n.hints.once(m.Viewer.At(), howToStep(m))
+	return n.hints.once(m.Viewer.At(), HowToStep(m))
 }
 
 // showsRequest reports whether the shown step has a request that now waits, or the start of a program whose lines the user can read.
@@ -359,7 +359,7 @@ func hasStepped(m *Model) bool {
 
 // hasFault reports whether a node waits for its restart, or a link for its repair.
 func (m *Model) hasFault() bool {
-	down, _ := nodeToRestart(&m.Viewer)
+	down, _ := NodeToRestart(&m.Viewer)
 	return down != 0 || faultrow.HasCut(m.Viewer.View())
 }
 
@@ -367,7 +367,7 @@ func (m *Model) hasFault() bool {
 // news, and watches heartbeats.
 func (n *narrator) whatNext(m *Model, routine bool) string {
 	v := m.Viewer.View()
-	down, isClear := nodeToRestart(&m.Viewer)
+	down, isClear := NodeToRestart(&m.Viewer)
 	switch {
 	case faultrow.HasCut(v):
 		return m.F("Press %s and then h to heal every link, and %s to play on.", m.Keys.Of(keyaction.Faults), m.Keys.Of(keyaction.Play))
@@ -393,7 +393,7 @@ func (n *narrator) proposeExperiment(m *Model, routine bool) string {
 	case !m.offersKey(keyaction.Put) && m.Viewer.Situation().EndedIdle(m.arrival()):
 		return ""
 	case !m.offersKey(keyaction.Put):
-		return howToStep(m)
+		return HowToStep(m)
 	case m.Viewer.Selected() == m.Viewer.View().Leader() && !routine:
 		return m.F("Press %s to write a key, %s to crash the leader, or %s.", m.Keys.Of(keyaction.Put), m.Keys.Of(keyaction.Crash), nameExperiment(m))
 	}
@@ -404,7 +404,7 @@ func (n *narrator) proposeExperiment(m *Model, routine bool) string {
 func nameExperiment(m *Model) string {
 	switch {
 	case proposesSnapshot(m):
-		return m.F("%s and then %s for a snapshot", m.Keys.Of(keyaction.Faults), needSnapshotKey)
+		return m.F("%s and then %s for a snapshot", m.Keys.Of(keyaction.Faults), NeedSnapshotKey)
 	case m.offersKey(keyaction.Members) && !m.hasHappened(moment.Configured):
 		return m.F("%s to add a member", m.Keys.Of(keyaction.Members))
 	}
@@ -426,7 +426,7 @@ func afterFirstPut(m *Model) string {
 		return m.F("Press %s to change the members, or %s.", m.Keys.Of(keyaction.Members), nameExperiment(m))
 	case !m.hasHappened(moment.Configured):
 		return m.F("Press %s to add or remove a member.", m.Keys.Of(keyaction.Members))
-	case !m.worksHere(m.Keys.row(keyaction.Snapshot).command):
+	case !m.WorksHere(m.Keys.Row(keyaction.Snapshot).Command):
 	case !m.hasHappened(moment.Snapshotted) && m.mustSelect(m.Viewer.View().Leader()):
 		return m.F("For a snapshot on the leader, select %v with %s and press %s.", m.Viewer.View().Leader(), m.Keys.Of(keyaction.NextNode), m.Keys.Of(keyaction.Snapshot))
 	case !m.hasHappened(moment.Snapshotted) && m.offersKey(keyaction.Snapshot):
@@ -434,3 +434,35 @@ func afterFirstPut(m *Model) string {
 	}
 	return ""
 }
+
+// KeyAfterRequest names the keys that go on after a request or a start. A program also has the lines of these.
+func KeyAfterRequest(m *Model) string {
+	if !m.Viewer.RecordsLines() {
+		return keyToGoOn(m)
+	}
+	return m.F("Press %s for its lines, or %s for the next Ready.", m.Keys.Of(keyaction.NextLine), m.Keys.Of(keyaction.NextReady))
+}
+
+// adviseAfterOwnSnapshot offers that fault if the user has taken a snapshot, and no node has applied one since. It returns ""
+// otherwise.
+func adviseAfterOwnSnapshot(m *Model) string {
+	last, exists := m.Viewer.Summary().Last(moment.Snapshotted, m.Viewer.At())
+	if !exists || m.Viewer.Step(last).Kind != view.KindControl || !offersSnapshot(m) {
+		return ""
+	}
+	return m.F("Press %s and then %s to have a snapshot sent.", m.Keys.Of(keyaction.Faults), NeedSnapshotKey)
+}
+
+// NeedSnapshotKey chooses the fault that makes a follower need a snapshot.
+const NeedSnapshotKey = "S"
+
+// offersSnapshot reports whether a caption may propose the fault that makes a follower need a snapshot.
+func offersSnapshot(m *Model) bool {
+	faults := m.Keys.Row(keyaction.Faults)
+	return faults.items != nil && faults.Offered(m) && slices.ContainsFunc(faults.items(m), func(it Item) bool {
+		return it.Key == NeedSnapshotKey && it.Disabled == "" && m.WorksHere(it.Command())
+	})
+}
+
+// Narrator returns the mode of a lab outside a lesson.
+func Narrator() Mode { return &narrator{} }

@@ -82,7 +82,7 @@ func TestPutNeedsAKey(t *testing.T) {
 	s.Press("p", "backspace", "enter", "enter")
 	s.Shows("the key is empty")
 	s.Press("esc")
-	if s.M.overlay != nil {
+	if s.M.Overlay != nil {
 		t.Error("esc does not close the form")
 	}
 }
@@ -203,12 +203,12 @@ func TestTheProgramGoesOnAfterAnError(t *testing.T) {
 func TestALongErrorOpensADialog(t *testing.T) {
 	s := open(t, 80, 24)
 	s.Press(":", "violate nonsense", "enter") // the error lists all rules
-	if _, ok := s.M.overlay.(*pager); !ok {
+	if _, ok := s.M.Overlay.(*Pager); !ok {
 		t.Fatalf("no dialog shows the whole error:\n%s", s.M.View())
 	}
 	s.Shows("send-before-save", "no-report-snapshot")
 	s.Press("esc", ":", "deliver #99", "enter")
-	if s.M.overlay != nil {
+	if s.M.Overlay != nil {
 		t.Error("an error that fits in the status row opens a dialog")
 	}
 }
@@ -239,16 +239,16 @@ func TestOutputOpensADialog(t *testing.T) {
 	s.Press(":", "help", "enter")
 	s.Shows("help", "more ↓", "esc close")
 	s.Press("pgdown", "end", "up", "esc")
-	if s.M.overlay != nil {
+	if s.M.Overlay != nil {
 		t.Error("esc does not close the dialog")
 	}
 }
 
 func TestOnlyTheOutputOfTheLastLineOpensADialog(t *testing.T) {
-	if s := open(t, 80, 24, "cluster seed=1", "show cluster", "settle"); s.M.overlay != nil {
+	if s := open(t, 80, 24, "cluster seed=1", "show cluster", "settle"); s.M.Overlay != nil {
 		t.Error("the output of an earlier line opens a dialog")
 	}
-	if s := open(t, 80, 24, "cluster seed=1", "settle", "show cluster"); s.M.overlay == nil {
+	if s := open(t, 80, 24, "cluster seed=1", "settle", "show cluster"); s.M.Overlay == nil {
 		t.Error("the output of the last line opens no dialog")
 	}
 }
@@ -304,7 +304,7 @@ func TestLookingAtOlderStepsChangesNothing(t *testing.T) {
 	s.Status("goto 0", "P plays the recorded steps; a new command here starts a branch")
 	s.Press("}")
 	s.Status("goto newest", "")
-	if s.M.Viewer.Past() || s.M.Viewer.Newest() != newest || len(s.M.engine.Snapshot().State.Branches) != 1 {
+	if s.M.Viewer.Past() || s.M.Viewer.Newest() != newest || len(s.M.Engine.Snapshot().State.Branches) != 1 {
 		t.Error("the session has other steps or branches than before")
 	}
 }

@@ -48,7 +48,7 @@ func pick[T any](mo *monkey, values ...T) T { return values[mo.IntN(len(values))
 // place that is active: the main screen or the overlay.
 func (mo *monkey) tableKey() tea.KeyMsg {
 	b := pick(mo, mo.m.Keys.keys...)
-	for mo.IntN(8) > 0 && (b.place == onMain) != (mo.m.overlay == nil) {
+	for mo.IntN(8) > 0 && (b.Place == OnMain) != (mo.m.Overlay == nil) {
 		b = pick(mo, mo.m.Keys.keys...)
 	}
 	return config.Press(pick(mo, b.keys...))
@@ -104,7 +104,7 @@ func (mo *monkey) mouse() []tea.Msg {
 	case 1:
 		return []tea.Msg{at(tea.MouseButton(mo.IntN(14)), tea.MouseAction(mo.IntN(4)))}
 	case 2:
-		y = mo.m.height - 2 // the timeline
+		y = mo.m.Height - 2 // the timeline
 		msgs := []tea.Msg{at(left, tea.MouseActionPress)}
 		for range mo.IntN(4) {
 			x, y = mo.position()
@@ -124,14 +124,14 @@ func (mo *monkey) position() (x, y int) {
 	case 0:
 		return mo.IntN(6000) - 100, mo.IntN(6000) - 100
 	case 1, 2, 3:
-		if mo.m.width > 0 && mo.m.Viewer.Len() > 0 {
-			if areas := mo.m.drawn().HitAreas; len(areas) > 0 {
+		if mo.m.Width > 0 && mo.m.Viewer.Len() > 0 {
+			if areas := mo.m.Drawn().HitAreas; len(areas) > 0 {
 				r := pick(mo, areas...).Rect
 				return r.X, r.Y
 			}
 		}
 	}
-	return mo.IntN(max(mo.m.width, 1)), mo.IntN(max(mo.m.height, 1))
+	return mo.IntN(max(mo.m.Width, 1)), mo.IntN(max(mo.m.Height, 1))
 }
 
 // usualSizes are sizes of real terminals. unusualSizes are too small, too large, or impossible.

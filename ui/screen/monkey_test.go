@@ -70,8 +70,8 @@ func newMonkey(seed uint64) *monkey {
 		d.Keep(pick(mo, 1, 16, 100, 1000)) // the session often drops the step that the screen shows
 	}
 	lines := []string{fmt.Sprintf("cluster seed=%d nodes=%d", seed, 1+seed%9), fmt.Sprintf("run %d", pick(mo, 1, 100, 3000, 15000))}
-	mo.m = newModel(d, grid.NewPalette(paint.Dark, termenv.TrueColor), lines...)
-	mo.m.lessons = TestLessons
+	mo.m = modelWithTools(d, grid.NewPalette(paint.Dark, termenv.TrueColor), lines...)
+	mo.m.Lessons = TestLessons
 	mo.m.maxWait = pick(mo, 0, time.Minute)
 	return mo
 }
@@ -85,7 +85,7 @@ func runMonkey(t *testing.T, seed uint64, events int, seen *coverage) {
 			t.Fatalf("seed %d: panic: %v\n%s\nthe latest messages:\n%s", seed, r, debug.Stack(), strings.Join(mo.latest, "\n"))
 		}
 	}()
-	defer func() { _ = mo.m.engine.Close() }()
+	defer func() { _ = mo.m.Engine.Close() }()
 	screentest.Perform(mo.m.Init(), mo.msgs)
 	mo.waitUntilIdle()
 	mo.send(tea.WindowSizeMsg{Width: 80, Height: 24})
@@ -121,7 +121,7 @@ func (mo *monkey) send(msg tea.Msg) {
 func (mo *monkey) waitUntilIdle() {
 	for mo.m.running != nil {
 		switch msg := (<-mo.msgs).(type) {
-		case timer:
+		case Timer:
 		default:
 			_, cmd := mo.m.Update(msg)
 			screentest.Perform(cmd, mo.msgs)
@@ -141,11 +141,11 @@ func (c *coverage) add(m *Model) {
 	defer c.mu.Unlock()
 	c.count["screens"]++
 	c.count["view "+m.Viewer.Page().String()]++
-	c.count[fmt.Sprintf("overlay %T", m.overlay)]++
+	c.count[fmt.Sprintf("overlay %T", m.Overlay)]++
 	for state, reached := range map[string]bool{
 		"an older step": m.Viewer.Past(), "a branch": len(m.Viewer.State().Branches) > 1, "a zoomed pane": m.Viewer.Zoomed(), "playing": m.Player.On(),
 		"a running command": m.running != nil, "a violation": violation(&m.Viewer) != nil, "an error": m.Status.Current().Error,
-		"the largest size": m.width == frame.MaxWidth && m.height == frame.MaxHeight, "the smallest size": m.width == 1 && m.height == 1,
+		"the largest size": m.Width == frame.MaxWidth && m.Height == frame.MaxHeight, "the smallest size": m.Width == 1 && m.Height == 1,
 	} {
 		if reached {
 			c.count[state]++
@@ -162,7 +162,7 @@ func (c *coverage) check(t *testing.T) {
 	for p := range frame.Pages {
 		want = append(want, "view "+p.String())
 	}
-	for _, o := range []overlay{nil, &promptLine{}, &Menu{}, &form{}, &pager{}} {
+	for _, o := range []Overlay{nil, &promptLine{}, &Menu{}, &form{}, &Pager{}} {
 		want = append(want, fmt.Sprintf("overlay %T", o))
 	}
 	for _, state := range want {

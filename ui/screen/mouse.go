@@ -8,13 +8,14 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/config"
 	"raftviz/ui/frame"
+	"raftviz/ui/grid"
 )
 
 // wheelRows is the number of rows for one notch of the wheel.
 const wheelRows = 3
 
 func (m *Model) mouse(e tea.MouseMsg) {
-	if m.width == 0 || m.Viewer.Len() == 0 || m.Layout().TooSmall {
+	if m.Width == 0 || m.Viewer.Len() == 0 || m.Layout().TooSmall {
 		return
 	}
 	switch {
@@ -22,11 +23,11 @@ func (m *Model) mouse(e tea.MouseMsg) {
 		m.wheel(e, -wheelRows)
 	case e.Button == tea.MouseButtonWheelDown:
 		m.wheel(e, wheelRows)
-	case e.Button == tea.MouseButtonLeft && e.Action == tea.MouseActionPress && m.overlay != nil:
+	case e.Button == tea.MouseButtonLeft && e.Action == tea.MouseActionPress && m.Overlay != nil:
 		m.clickOverlay(e.X, e.Y)
 	case e.Button == tea.MouseButtonLeft && e.Action == tea.MouseActionPress:
 		m.click(e.X, e.Y)
-	case e.Button == tea.MouseButtonLeft && e.Action == tea.MouseActionMotion && m.overlay == nil:
+	case e.Button == tea.MouseButtonLeft && e.Action == tea.MouseActionMotion && m.Overlay == nil:
 		m.drag(e.X)
 		m.editor.Target = m.dropTarget(e.X, e.Y)
 	case e.Action == tea.MouseActionRelease:
@@ -37,8 +38,8 @@ func (m *Model) mouse(e tea.MouseMsg) {
 // wheel scrolls the overlay. On the main screen it moves the cursor of the pane below the
 // pointer, or scrolls the text of the lesson.
 func (m *Model) wheel(e tea.MouseMsg, by int) {
-	if m.overlay != nil {
-		m.overlay.wheel(m, by)
+	if m.Overlay != nil {
+		m.Overlay.Scroll(m, by)
 		return
 	}
 	l := m.Layout()
@@ -61,7 +62,7 @@ func (m *Model) scrollEvents(by int) {
 		moveInTable(m, by)
 		return
 	}
-	f := m.drawn()
+	f := m.Drawn()
 	var edge frame.Item
 	for _, s := range f.HitAreas {
 		if s.Pane == frame.EventsPane && !s.Rect.Empty() && (by > 0 || edge.Kind == frame.Nothing) {
@@ -78,33 +79,33 @@ func (m *Model) scrollEvents(by int) {
 // clickOverlay chooses the option of the overlay below the pointer, or presses the key. A click beside the
 // overlay closes it.
 func (m *Model) clickOverlay(x, y int) {
-	s := m.drawn().HitAt(x, y)
+	s := m.Drawn().HitAt(x, y)
 	switch {
 	case s != nil && s.Item.Kind == frame.Press:
 		pressInOverlay(m, s.Item.Name)
 	case s == nil || s.Item.Kind != frame.Option && s.Item.Kind != frame.Above:
-		m.overlay = nil
+		m.Overlay = nil
 	case s.Item.Kind == frame.Option:
-		m.overlay.click(m, int(s.Item.Number))
+		m.Overlay.Choose(m, int(s.Item.Number))
 	}
 }
 
 // pressInOverlay gives the key of an action to the overlay.
 func pressInOverlay(m *Model, action string) {
-	if b := m.Keys.named(action); b != nil && len(b.keys) > 0 {
-		m.overlay.key(m, config.Press(b.keys[0]))
+	if b := m.Keys.Named(action); b != nil && len(b.keys) > 0 {
+		m.Overlay.Press(m, config.Press(b.keys[0]))
 	}
 }
 
 // click selects the item below the pointer. If it is selected already, the inspector opens, or its actions if the mode
 // awaits a move. A tap opens them at once. A click beside the items of a pane moves the focus to the pane.
 func (m *Model) click(x, y int) {
-	f := m.drawn()
+	f := m.Drawn()
 	s := f.HitAt(x, y)
 	switch {
-	case m.appearance.touch && offerActions(m, s, x, y):
+	case m.appearance.touch && offersActions(m, s, x, y):
 	case s == nil && m.Layout().Curl.Contains(x, y): // a drag would not select it, because the screen gets the mouse
-		m.copy(f.Curl)
+		m.CopyText(f.Curl)
 	case s == nil:
 		l := m.Layout()
 		if p := l.At(x, y); p != frame.NoPane && p != frame.TimelinePane {
@@ -113,11 +114,11 @@ func (m *Model) click(x, y int) {
 	case s.Item.Kind == frame.Tab:
 		m.chooseView(frame.Page(s.Item.Number))
 	case s.Item.Kind == frame.Press:
-		if b := m.Keys.named(s.Item.Name); b != nil {
-			b.perform(m)
+		if b := m.Keys.Named(s.Item.Name); b != nil {
+			b.Perform(m)
 		}
 	case f.Walk != nil && s.ClickOnly:
-		m.openRecorded(s.Item)
+		m.tools.inspect(m, s.Item)
 	case s.Pane == frame.TimelinePane && m.running != nil:
 		m.Status.ShowError(WhyBusy(m))
 	case s.Pane == frame.TimelinePane:
@@ -141,7 +142,7 @@ func (m *Model) clickItem(f *frame.Frame, s *frame.HitArea, x, y int) {
 	m.choose(s.Pane, s.Item)
 	if m.hasLoopKeys() && callOf(s.Item) != view.NoStage { // the user may drag it, or has missed a row with a finger
 		m.draggedRow, m.editor.Held = y, true
-	} else if again && (!m.mode.AwaitsMove(m) || !offerActions(m, s, x, y)) {
+	} else if again && (!m.mode.AwaitsMove(m) || !offersActions(m, s, x, y)) {
 		openSelected(m)
 	}
 }
@@ -166,7 +167,16 @@ func (m *Model) drag(x int) {
 			step = a.Item.Step
 		}
 	}
-	if step = min(max(step, m.drawn().Oldest), m.Viewer.Newest()); step != m.Viewer.At() {
+	if step = min(max(step, m.Drawn().Oldest), m.Viewer.Newest()); step != m.Viewer.At() {
 		m.lookAt(step)
 	}
+}
+
+// offersActions lets a tool open the actions at a cell, and reports whether one has. s is the area there, nil for none.
+func offersActions(m *Model, s *frame.HitArea, x, y int) bool {
+	tap := frame.HitArea{Rect: grid.Rect{X: x, Y: y, W: 1, H: 1}}
+	if s != nil {
+		tap.Item = s.Item
+	}
+	return m.tools.take(m, Input{Way: ByTap, Tap: tap})
 }

@@ -13,13 +13,13 @@ func TestAClickChoosesAMenuItem(t *testing.T) {
 	s.Press("alt+2", "f")
 	s.Click("crash n2 now")
 	s.Status("crash 2", "")
-	if s.M.overlay != nil {
+	if s.M.Overlay != nil {
 		t.Error("the menu is still open")
 	}
 	steps := s.M.Viewer.Len()
 	s.Press("f")
 	s.Click("crash n2 now")
-	if s.M.overlay == nil || s.M.Viewer.Len() != steps || s.M.Frame().Dialog.Note != "it is down" {
+	if s.M.Overlay == nil || s.M.Viewer.Len() != steps || s.M.Frame().Dialog.Note != "it is down" {
 		t.Errorf("a click chooses an item that is disabled, because n2 is down: status %+v", s.M.Status.Current())
 	}
 	s.Press("end") // the note has covered the last items
@@ -44,18 +44,18 @@ func TestAClickBesideAnOverlayClosesIt(t *testing.T) {
 	for _, keys := range []string{"m", "f", "p", "?", ":", "B"} {
 		s := open(t, 80, 24)
 		s.Press(keys)
-		for _, area := range s.M.drawn().HitAreas {
+		for _, area := range s.M.Drawn().HitAreas {
 			if area.Item.Kind == frame.Above {
 				s.ClickAt(area.Rect.X, area.Rect.Y)
 			}
 		}
-		if s.M.overlay == nil {
+		if s.M.Overlay == nil {
 			t.Errorf("%s: a click on the border of the overlay closes it", keys)
 		}
 		page := s.M.Viewer.Page()
 		s.ClickAt(79, 0)
-		if s.M.overlay != nil || s.M.Viewer.Page() != page {
-			t.Errorf("%s: after a click beside the overlay, %T is open on view %v, want none on %v", keys, s.M.overlay, s.M.Viewer.Page(), page)
+		if s.M.Overlay != nil || s.M.Viewer.Page() != page {
+			t.Errorf("%s: after a click beside the overlay, %T is open on view %v, want none on %v", keys, s.M.Overlay, s.M.Viewer.Page(), page)
 		}
 	}
 }
@@ -74,12 +74,12 @@ func TestTheMouseChoosesACompletion(t *testing.T) {
 	s := open(t, 80, 24)
 	s.Press(":", "de")
 	s.Click("deliver")
-	if got := s.M.overlay.(*promptLine).Input.Value(); got != "deliver " {
+	if got := s.M.Overlay.(*promptLine).Input.Value(); got != "deliver " {
 		t.Errorf("the line is %q, want the completed command", got)
 	}
 	s.Press("esc", ":", "c")
 	s.Wheel(tea.MouseButtonWheelDown, 3)
-	p := s.M.overlay.(*promptLine)
+	p := s.M.Overlay.(*promptLine)
 	s.Wheel(tea.MouseButtonWheelUp, 1)
 	if p.Chosen != 1 || p.Input.Value() != p.Choices[1].Text {
 		t.Errorf("choice %d is selected and the line is %q, want choice 1 and its text", p.Chosen, p.Input.Value())
@@ -106,11 +106,11 @@ func TestTheWheelScrollsADialog(t *testing.T) {
 func TestASecondClickOpensTheInspector(t *testing.T) {
 	s := elected(t, 120, 40)
 	s.Click("n2 ▪ follower")
-	if s.M.Viewer.Selected() != 2 || s.M.overlay != nil {
-		t.Fatalf("after the first click, %v is selected and %T is open; want n2 and no overlay", s.M.Viewer.Selected(), s.M.overlay)
+	if s.M.Viewer.Selected() != 2 || s.M.Overlay != nil {
+		t.Fatalf("after the first click, %v is selected and %T is open; want n2 and no overlay", s.M.Viewer.Selected(), s.M.Overlay)
 	}
 	s.Click("n2 ▪ follower")
-	if s.M.overlay == nil {
+	if s.M.Overlay == nil {
 		t.Fatal("the second click does not open the inspector")
 	}
 }
@@ -150,7 +150,7 @@ func TestTheKeysOfADialogCanBeClicked(t *testing.T) {
 	}
 	s.Click("esc topics")
 	s.Click("esc close")
-	if s.M.overlay != nil {
+	if s.M.Overlay != nil {
 		t.Error("a click on \"esc close\" does not close the help")
 	}
 	s.Press(":tick 2")

@@ -169,8 +169,8 @@ func TestTheShortWordsOfDelveAndVimRunTheirCommands(t *testing.T) {
 }
 
 func TestAShortWordHidesNoCommand(t *testing.T) {
-	sh := newShell(open(t, 80, 24).M)
-	isKnown := func(word string) bool { return command.Find(word) != nil || sh.wordOf(word) != nil }
+	sh := NewShell(open(t, 80, 24).M)
+	isKnown := func(word string) bool { return command.Find(word) != nil || sh.WordOf(word) != nil }
 	for short, whole := range shortWords {
 		if isKnown(short) || !isKnown(whole) {
 			t.Errorf("%s is a command, or %s is none", short, whole)

@@ -46,7 +46,7 @@ var promises = map[keyaction.ID]struct {
 	keyaction.NextNode:  {nil, func(m *Model, _ *view.View) bool { return !m.Status.Current().Error }},
 	keyaction.Undo:      {nil, func(m *Model, before *view.View) bool { return m.Viewer.At() < before.Step }},
 
-	keyaction.Faults:     {nil, func(m *Model, _ *view.View) bool { return m.overlay != nil }},
+	keyaction.Faults:     {nil, func(m *Model, _ *view.View) bool { return m.Overlay != nil }},
 	keyaction.HomeScreen: {nil, func(m *Model, _ *view.View) bool { return m.AtHome() }},
 }
 
@@ -58,8 +58,8 @@ func hasAccepted(m *Model, before *view.View, kind view.EventKind) bool {
 // keysIn returns the actions whose keys a text names. The h of "f and then h" belongs to a menu.
 func (s *screen) keysIn(text string) (ids []keyaction.ID) {
 	for _, match := range namedKey.FindAllStringSubmatch(text, -1) {
-		if b := s.M.Keys.binding(func(b *binding) bool { return b.place == onMain && s.M.Keys.Of(b.id) == match[1] }); b != nil && b.id != keyaction.Leave {
-			ids = append(ids, b.id)
+		if b := s.M.Keys.Find(func(b *Binding) bool { return b.Place == OnMain && s.M.Keys.Of(b.ID) == match[1] }); b != nil && b.ID != keyaction.Leave {
+			ids = append(ids, b.ID)
 		}
 	}
 	return ids
@@ -67,7 +67,7 @@ func (s *screen) keysIn(text string) (ids []keyaction.ID) {
 
 func (s *screen) offeredKeys() (ids []keyaction.ID) {
 	for _, h := range s.M.Frame().Keys {
-		ids = append(ids, s.M.Keys.named(h.Action).id)
+		ids = append(ids, s.M.Keys.Named(h.Action).ID)
 	}
 	for _, id := range s.keysIn(s.M.Status.Current().Note) {
 		if !slices.Contains(ids, id) {
@@ -84,7 +84,7 @@ func (s *screen) keeps(id keyaction.ID) (kept bool, hint string) {
 		s.T.Fatalf("the offered key %v has no promise:\n%s", id, s.M.View())
 	}
 	before := s.M.Viewer.View()
-	s.Press(slices.Concat(s.M.Keys.row(id).firstKey(), promise.then)...)
+	s.Press(slices.Concat(s.M.Keys.Row(id).FirstKey(), promise.then)...)
 	if d := s.M.Frame().Dialog; id == keyaction.Members && d != nil && d.Menu[d.Chosen].Key == "w" { // it offers to wait
 		s.Press("enter")
 	}
@@ -93,7 +93,7 @@ func (s *screen) keeps(id keyaction.ID) (kept bool, hint string) {
 		hint, _ = spokenDialog(d)
 		hint += " " + d.Note
 	}
-	if s.M.overlay != nil {
+	if s.M.Overlay != nil {
 		s.Press("esc")
 	}
 	return kept, hint
@@ -187,7 +187,7 @@ func TestAKeyThatARefusalNamesWorksInItsDialog(t *testing.T) {
 	s.Resize(60, 24)
 	s.Enter("add 5")
 	s.Shows("esc close")
-	if s.Press("P"); !s.M.Player.On() || s.M.overlay != nil {
+	if s.Press("P"); !s.M.Player.On() || s.M.Overlay != nil {
 		t.Errorf("the cluster does not play:\n%s", s.M.View())
 	}
 }

@@ -35,7 +35,7 @@ func openFiles(m *Model, args []string) {
 	paths := say.Each(args, userfile.Local.WithHome)
 	switch {
 	case slices.ContainsFunc(paths, func(path string) bool { return !isScript(path) && !hasLessons(path) }):
-		m.prepare("open "+strings.Join(args, " "), func(ctx context.Context) (Options, error) {
+		m.Prepare("open "+strings.Join(args, " "), func(ctx context.Context) (Options, error) {
 			if m.features.OpenFiles == nil {
 				return Options{}, say.Errorf("this screen cannot read the files of a real cluster")
 			}
@@ -79,7 +79,7 @@ func isScript(path string) bool {
 // can have other Markdown.
 func hasLessons(path string) bool {
 	course, _ := walkthrough.OpenDir(path) // runWalk shows the errors
-	return len(course.Lessons) > 0 || inPage && hasExtension(path, ".md")
+	return len(course.Lessons) > 0 || InPage && hasExtension(path, ".md")
 }
 
 // openLink opens the screen that the fragment of a link describes.
@@ -88,11 +88,11 @@ func openLink(m *Model, fragment string) {
 	switch {
 	case err != nil:
 	case l.Lesson != "" || l.Markdown != "":
-		err = m.lessons.OpenLink(m, l)
+		err = m.Lessons.OpenLink(m, l)
 	case l.Session != "":
-		m.prepare("", func(ctx context.Context) (Options, error) {
+		m.Prepare("", func(ctx context.Context) (Options, error) {
 			o, err := replayLink(l, func(done, total int) error {
-				m.engine.SetReplay(&cmdrunner.Replay{Done: done, Total: total})
+				m.Engine.SetReplay(&cmdrunner.Replay{Done: done, Total: total})
 				yield()
 				return ctx.Err()
 			})
@@ -145,7 +145,7 @@ func replayLink(l link.Link, progress func(done, total int) error) (Options, err
 	if err != nil {
 		return Options{}, cmp.Or(err, s.Close())
 	}
-	s.Keep(keptSteps)
+	s.Keep(KeptSteps)
 	return Options{Session: s, Mode: &linkedMode{link: l, node: node, compared: compared}}, nil
 }
 

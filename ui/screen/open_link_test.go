@@ -24,7 +24,7 @@ func (p *openProgram) shared() string {
 	p.T.Helper()
 	p.M.appearance.PageURL = testPage
 	p.Enter("share")
-	dialog, ok := p.M.overlay.(*pager)
+	dialog, ok := p.M.Overlay.(*Pager)
 	if !ok {
 		p.T.Fatalf("no link: %s", p.M.Status.Current().Note)
 	}
@@ -93,7 +93,7 @@ func TestALinkOpensTheSameScreenAndItsUserCanSave(t *testing.T) {
 	p.Enter("until leader != 0", "put x 值", "step 5000", "goto 40") // a guest keeps fewer steps
 	p.M.Viewer.SetPage(frame.LogsPage)
 	p.M.Viewer.MoveFrame(2)
-	want, _ := p.M.engine.Saved()
+	want, _ := p.M.Engine.Saved()
 	other := openAtHome(t, 120, 40)
 	other.Enter("open " + p.shared())
 	other.Shows("opened from a link; the replay ended in the same state")
@@ -200,7 +200,7 @@ func TestReplaysOfALinkMakeNoFurtherSteps(t *testing.T) {
 func TestTheSearchOfTheLessonLoop(t *testing.T) {
 	s := open(t, 120, 40, "cluster nodes=2 seed=1", "settle", "loop all append-storage send save-wal publish advance")
 	s.Do("explore")
-	saved, _ := s.M.engine.Saved()
+	saved, _ := s.M.Engine.Saved()
 	commands, _, _ := strings.Cut(saved, "# end")
 	golden.RequireEqual(t, commands)
 }
@@ -234,7 +234,7 @@ func TestScreenshotAtThePromptReplacesNoFile(t *testing.T) {
 }
 
 // example returns the example that the screen plays, nil for none.
-func (m *Model) example() *example {
+func (m *Model) example() *Example {
 	if n, ok := m.mode.(*narrator); ok {
 		return n.example
 	}

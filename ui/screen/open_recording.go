@@ -82,7 +82,7 @@ func (r recordedMode) Close() error {
 
 // tryRepair opens the screen of a lab that starts from copies of the data directories.
 func tryRepair(m *Model) {
-	m.prepare(m.T("lab"), func(context.Context) (Options, error) {
+	m.Prepare(m.T("lab"), func(context.Context) (Options, error) {
 		on, err := m.Viewer.Report().Lab()
 		return Options{Session: on}, err
 	})
@@ -149,7 +149,7 @@ func (m *Model) reportHint() string {
 	return m.Within("key", "show it step by step")
 }
 
-func showReport(m *Model) { m.showView(frame.ReportPage) }
+func showReport(m *Model) { m.ShowView(frame.ReportPage) }
 
 // whyNoReport returns why there is no report, "" if there is one.
 func whyNoReport(m *Model) string {

@@ -48,7 +48,7 @@ func openIncident(t *testing.T, w, h int, paths ...string) *screen {
 	}
 	s := drive(t, r.model(grid.Plain()))
 	s.M.Language = frametest.Language
-	t.Cleanup(func() { _ = s.M.engine.Close() })
+	t.Cleanup(func() { _ = s.M.Engine.Close() })
 	s.Send(tea.WindowSizeMsg{Width: w, Height: h})
 	s.Wait(s.M.Init())
 	return s
@@ -122,7 +122,7 @@ func TestThePlanIsShownAndCopiedWithWholeLines(t *testing.T) {
 	s := openLab(t, 80, 24, "data-lost")
 	s.Do("remove alpha", "run 5", "add 4", "run 5", "plan")
 	s.Shows("# The rehearsal of this repair: it works")
-	_, line, _ := strings.Cut(s.M.overlay.(*pager).Plain(), "--initial-cluster=")
+	_, line, _ := strings.Cut(s.M.Overlay.(*Pager).Plain(), "--initial-cluster=")
 	if line, _, _ = strings.Cut(line, "\n"); strings.Count(line, "=http") != 3 || !strings.HasSuffix(line, ` \`) {
 		t.Errorf("the copied flag is %q", line)
 	}
@@ -188,7 +188,7 @@ func TestKeysThatActSayThatARecordingCannotBeChanged(t *testing.T) {
 	before := s.M.Viewer.At()
 	for _, key := range []string{"p", "c", "T", "S", "C", "u", "R", "m", "f"} {
 		s.Press(key)
-		if note := s.M.Status.Current().Note; !strings.Contains(note, "this is a recording, which cannot be changed") || s.M.overlay != nil {
+		if note := s.M.Status.Current().Note; !strings.Contains(note, "this is a recording, which cannot be changed") || s.M.Overlay != nil {
 			t.Errorf("%s: %q", key, note)
 		}
 	}
@@ -196,7 +196,7 @@ func TestKeysThatActSayThatARecordingCannotBeChanged(t *testing.T) {
 		t.Errorf("the space bar goes from step %d to %d", before, s.M.Viewer.At())
 	}
 	s.Press("?")
-	for _, line := range s.M.helpPage(textWidth(s.M)).lines {
+	for _, line := range wholeHelp(s.M) {
 		if len(line) > 1 && (line[1].Text == "crash N" || line[1].Text == "settle") {
 			t.Errorf("the help has the command %q", line[1].Text)
 		}

@@ -38,7 +38,7 @@ func TestSearchShowsALineOfTheHelp(t *testing.T) {
 	s.Press("/", "nowhere in here")
 	s.Shows("✗ no match")
 	s.Press("enter", "esc")
-	if s.M.overlay != nil {
+	if s.M.Overlay != nil {
 		t.Error("esc does not close the help")
 	}
 }

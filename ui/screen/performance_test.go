@@ -173,9 +173,9 @@ func BenchmarkKeyToFrame(b *testing.B) {
 // from a key to its screen while files are read in the background, and from the last key until its files are known.
 func BenchmarkBackInTheDiskView(b *testing.B) {
 	s := open(b, 200, 60, "cluster seed=1", "until leader != 0", "settle")
-	for i := 0; s.M.engine.Snapshot().Lab.Len() < 100_000; i++ {
-		s.M.engine.Run(command.Read(fmt.Sprintf("put key%d value", i%40)))
-		s.M.engine.Run(command.Read("settle"))
+	for i := 0; s.M.Engine.Snapshot().Lab.Len() < 100_000; i++ {
+		s.M.Engine.Run(command.Read(fmt.Sprintf("put key%d value", i%40)))
+		s.M.Engine.Run(command.Read("settle"))
 	}
 	s.Do("put x 1")
 	s.Press("alt+1", "7")

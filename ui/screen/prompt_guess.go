@@ -40,7 +40,7 @@ var guessedForKeys = map[keyaction.ID]string{
 }
 
 // answerGuess names the key, the word or the setting that a line means. It reports false if the line is the session's to answer.
-func (s shell) answerGuess(typed command.Line) bool {
+func (s Shell) answerGuess(typed command.Line) bool {
 	m, line := s.m, typed.Text
 	if typed.Spec != nil || strings.HasPrefix(line, "#") {
 		return false
@@ -56,18 +56,18 @@ func (s shell) answerGuess(typed command.Line) bool {
 	}
 	if hint != "" {
 		m.Status.SetEcho(line)
-		m.Status.Show(frame.Status{Line: line, Note: m.F("unknown command %q; %s", say.Shorten(name, maxTermBytes), hint), Error: true})
+		m.Status.Show(frame.Status{Line: line, Note: m.F("unknown command %q; %s", say.Shorten(name, MaxTermBytes), hint), Error: true})
 	}
 	return hint != ""
 }
 
 // otherHint returns the hint for the name of a setting, or for a misspelt word of the prompt. It returns "" for other names.
-func (s shell) otherHint(name string) string {
+func (s Shell) otherHint(name string) string {
 	for _, setting := range config.Settings {
 		if setting.Name == name && !s.m.role.Rights().Files {
 			return s.m.T("it is a setting of the server; you can change only :theme and :ascii")
 		}
-		if setting.Name == name && !inPage {
+		if setting.Name == name && !InPage {
 			return s.m.F("it is a setting, which raftviz reads at its start; the help (%s) lists the settings", s.m.Keys.Of(keyaction.Help))
 		}
 	}
@@ -78,7 +78,7 @@ func (s shell) otherHint(name string) string {
 }
 
 // meantWords returns the words of the prompt for which people use a name.
-func (s shell) meantWords(name string) (words []string) {
+func (s Shell) meantWords(name string) (words []string) {
 	for _, w := range s.words {
 		if slices.Contains(strings.Fields(w.guessed), strings.ToLower(name)) {
 			words = append(words, w.Name)
@@ -88,11 +88,11 @@ func (s shell) meantWords(name string) (words []string) {
 }
 
 // meantKey returns the key of this screen that a line describes, nil for none. "view logs" and "view 3" describe that view.
-func (m *Model) meantKey(line string) *binding {
+func (m *Model) meantKey(line string) *Binding {
 	line = strings.ToLower(line)
 	first, _, _ := strings.Cut(line, " ")
 	for _, word := range []string{strings.TrimPrefix(line, "view "), first} {
-		if b := m.Keys.binding(func(b *binding) bool { return b.place == onMain && b.isCalled(word) && !b.impossible(m) }); b != nil {
+		if b := m.Keys.Find(func(b *Binding) bool { return b.Place == OnMain && b.isCalled(word) && !b.Impossible(m) }); b != nil {
 			return b
 		}
 	}
@@ -102,21 +102,21 @@ func (m *Model) meantKey(line string) *binding {
 var withoutGaps = strings.NewReplacer(" ", "", "-", "", "…", "")
 
 // isCalled reports whether a word is the key's caption or one of its synonyms. The key of a view is also its name.
-func (b *binding) isCalled(word string) bool {
-	names := append(strings.Fields(string(b.synonyms)+" "+guessedForKeys[b.id]), withoutGaps.Replace(strings.ToLower(b.does)))
+func (b *Binding) isCalled(word string) bool {
+	names := append(strings.Fields(string(b.Synonyms)+" "+guessedForKeys[b.ID]), withoutGaps.Replace(strings.ToLower(b.Does)))
 	if b.showsView() {
 		names = append(names, b.key)
 	}
 	return slices.Contains(names, withoutGaps.Replace(word))
 }
 
-func (b *binding) showsView() bool {
-	p, ok := frame.ParsePage(b.does)
-	return ok && b.id == keyaction.View(p)
+func (b *Binding) showsView() bool {
+	p, ok := frame.ParsePage(b.Does)
+	return ok && b.ID == keyaction.View(p)
 }
 
 // guessHint names a key and some lines to type. Each can be nil.
-func (m *Model) guessHint(lines []string, key *binding) string {
+func (m *Model) guessHint(lines []string, key *Binding) string {
 	switch {
 	case key == nil && lines == nil:
 		return ""
@@ -128,14 +128,14 @@ func (m *Model) guessHint(lines []string, key *binding) string {
 	return m.F("%s, or type %s", m.pressHint(key), say.Join(lines, " or "))
 }
 
-func (m *Model) pressHint(b *binding) string {
+func (m *Model) pressHint(b *Binding) string {
 	if !b.showsView() {
-		return m.F("press %s (%s)", m.Keys.Of(b.id), strings.TrimRight(m.Keys.keyText(b.texts(m).does), " …"))
+		return m.F("press %s (%s)", m.Keys.Of(b.ID), strings.TrimRight(m.Keys.KeyText(b.Texts(m).Does), " …"))
 	}
 	if w := m.mode.Lesson(); w != nil && w.OpenQuestion() != nil { // a digit would answer it
 		return m.F("%s and %s show other views", m.Keys.Of(keyaction.PreviousView), m.Keys.Of(keyaction.NextView))
 	}
-	return m.F("press %s for the view %s", m.Keys.Of(b.id), m.T(b.does))
+	return m.F("press %s for the view %s", m.Keys.Of(b.ID), m.T(b.Does))
 }
 
 // shortWords has the commands for which delve or vim has a short word with the same meaning.
@@ -183,4 +183,9 @@ func nameKeyForReady(m *Model, by int) string {
 		return m.F("%s goes to the previous Ready", m.Keys.Of(keyaction.PreviousReady))
 	}
 	return ""
+}
+
+// HintFor names the words, the commands and the key that a name can mean, "" for none.
+func (s Shell) HintFor(name string) string {
+	return s.m.guessHint(append(s.meantWords(name), command.Meant(name)...), s.m.meantKey(name))
 }

@@ -10,13 +10,13 @@ import (
 // inputValue returns the text of the input in which the user types. It fails if there is none.
 func (s *screen) inputValue() string {
 	s.T.Helper()
-	switch o := s.M.overlay.(type) {
+	switch o := s.M.Overlay.(type) {
 	case *promptLine:
 		return o.Input.Value()
 	case *form:
 		return o.Fields[o.Field].Input.Value()
 	}
-	s.T.Fatalf("the overlay %T has no input", s.M.overlay)
+	s.T.Fatalf("the overlay %T has no input", s.M.Overlay)
 	return ""
 }
 
@@ -35,7 +35,7 @@ func TestAltDBeforeABlankDoesNotPanic(t *testing.T) {
 	for _, opens := range []string{":", "p"} {
 		s := open(t, 80, 24)
 		s.Press(opens, " ", "home", "alt+d")
-		if s.M.overlay == nil {
+		if s.M.Overlay == nil {
 			t.Errorf("after %q, no overlay is open", opens)
 		}
 	}
@@ -52,7 +52,7 @@ func TestPromptCompletesCommandsAndKeepsAHistory(t *testing.T) {
 	s.Shows(":settle") // the history has only the lines that have run
 	s.Press("esc")
 	s.Press(":", "d", "tab", "tab", "shift+tab")
-	p := s.M.overlay.(*promptLine)
+	p := s.M.Overlay.(*promptLine)
 	if p.Chosen != 0 || p.Input.Value() != p.Choices[0].Text || !strings.HasPrefix(p.Input.Value(), "d") {
 		t.Errorf("choice %d of %v is selected and the line is %q, want the first choice", p.Chosen, p.Choices, p.Input.Value())
 	}

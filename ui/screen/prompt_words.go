@@ -29,14 +29,14 @@ type PromptWord struct {
 	complete func(m *Model) []string
 }
 
-// Names of words that other texts need.
+// HomeWord opens the home screen. ExamplesMenu is the word for the examples, and the name of their menu.
 const (
-	homeWord     = "home"
-	examplesWord = "examples"
+	HomeWord     = "home"
+	ExamplesMenu = "examples"
 )
 
-// newShell returns a shell with the words that the user can type now.
-func newShell(m *Model) shell {
+// NewShell returns a shell with the words that the user can type now.
+func NewShell(m *Model) Shell {
 	others := []PromptWord{
 		{Name: "open", Usage: "FILE|DIR...", About: "open your own cluster, or a script", files: true, Run: openFiles},
 		{Name: exactWord, guessed: "rd raw", About: "show or hide the Ready as raft returns it", Run: withoutArguments(toggleExact)},
@@ -44,31 +44,31 @@ func newShell(m *Model) shell {
 		{Name: "screenshot", guessed: "picture svg capture", Usage: "FILE.svg", About: "save a picture of this screen", files: true, Run: saveScreenshot},
 		quitWord(),
 	}
-	all := slices.Concat([]PromptWord{homeScreenWord()}, learnWords(), others, rescuedWords(m), lookWords(), m.role.Words(), m.mode.Words())
-	return shell{m: m, words: slices.DeleteFunc(all, func(w PromptWord) bool { return w.files && whyNoFiles(m) != "" })}
+	all := slices.Concat([]PromptWord{homeScreenWord()}, LearnWords(), others, rescuedWords(m), LookWords(), m.role.Words(), m.mode.Words())
+	return Shell{m: m, words: slices.DeleteFunc(all, func(w PromptWord) bool { return w.files && WhyNoFiles(m) != "" })}
 }
 
 func homeScreenWord() PromptWord {
-	return PromptWord{Name: homeWord, guessed: "menu welcome", About: "what to do first", Run: withoutArguments(openHome)}
+	return PromptWord{Name: HomeWord, guessed: "menu welcome", About: "what to do first", Run: withoutArguments(openHome)}
 }
 
 func quitWord() PromptWord {
-	return PromptWord{Name: "quit", About: "end the program", Run: withoutArguments(quit)}
+	return PromptWord{Name: "quit", About: "end the program", Run: withoutArguments(Quit)}
 }
 
-// learnWords returns the words that open the course and the examples.
-func learnWords() []PromptWord {
+// LearnWords returns the words that open the course and the examples.
+func LearnWords() []PromptWord {
 	return []PromptWord{
 		{Name: "walk", guessed: "walkthrough lesson lessons course tutorial learn tour task tasks exercises slides lecture present classroom teach",
-			Usage: "[NAME|FILE|DIR] [step N]", About: "take a lesson of the course", Run: runWalk, complete: func(m *Model) []string { return m.lessons.Names(m.Language) }},
+			Usage: "[NAME|FILE|DIR] [step N]", About: "take a lesson of the course", Run: runWalk, complete: func(m *Model) []string { return m.Lessons.Names(m.Language) }},
 		{Name: "quiz", guessed: "practice practise predict", Usage: "[TOPIC]", About: "practise: predict the next Ready of a node", Run: openQuiz},
-		{Name: examplesWord, guessed: "example demo demos scenario scenarios",
+		{Name: ExamplesMenu, guessed: "example demo demos scenario scenarios",
 			Usage: "[NAME]", About: "short examples of what can happen", Run: runExample, complete: func(*Model) []string { return exampleNames() }},
 	}
 }
 
-// wordOf returns the word with which a line begins, nil if the session runs the line. q stands for quit.
-func (s shell) wordOf(line string) *PromptWord {
+// WordOf returns the word with which a line begins, nil if the session runs the line. q stands for quit.
+func (s Shell) WordOf(line string) *PromptWord {
 	name, _, _ := strings.Cut(strings.ToLower(strings.TrimSpace(line)), " ")
 	if name == "q" {
 		name = "quit"
@@ -97,11 +97,11 @@ func (w *PromptWord) runLine(m *Model, line string) {
 }
 
 // completeWord returns the words, or their arguments, that complete the last word of a line.
-func (s shell) completeWord(line, last string) (fitting []string) {
+func (s Shell) completeWord(line, last string) (fitting []string) {
 	var all []string
 	if line == last {
 		all = say.Each(s.words, func(w PromptWord) string { return w.Name })
-	} else if w := s.wordOf(line); w != nil && w.complete != nil {
+	} else if w := s.WordOf(line); w != nil && w.complete != nil {
 		all = w.complete(s.m)
 	}
 	return slices.DeleteFunc(all, func(text string) bool { return !strings.HasPrefix(text, last) })
@@ -112,11 +112,11 @@ func withoutArguments(do Action) func(*Model, []string) { return func(m *Model, 
 func runExample(m *Model, args []string) {
 	switch {
 	case len(args) == 0:
-		openExamples(m)
+		m.tools.openMenu(m, ExamplesMenu)
 	case exampleNamed(args[0]) == nil:
-		m.Status.ShowError(m.F("%s: there is no example %q; examples are %s", examplesWord, args[0], strings.Join(exampleNames(), ", ")))
+		m.Status.ShowError(m.F("%s: there is no example %q; examples are %s", ExamplesMenu, args[0], strings.Join(exampleNames(), ", ")))
 	default:
-		showExample(args[0])(m)
+		ShowExample(args[0])(m)
 	}
 }
 
@@ -136,13 +136,13 @@ func runWalk(m *Model, args []string) {
 			return
 		}
 	}
-	m.lessons.Open(m, userfile.Local.WithHome(args[0]), step, whyNoFiles(m) == "")
+	m.Lessons.Open(m, userfile.Local.WithHome(args[0]), step, WhyNoFiles(m) == "")
 }
 
 // openQuiz opens the practice lesson whose title has the words, or else the next one.
 func openQuiz(m *Model, words []string) {
-	m.lessons.Open(m, strings.Join(append([]string{"practice"}, words...), " "), 0, false)
+	m.Lessons.Open(m, strings.Join(append([]string{"practice"}, words...), " "), 0, false)
 }
 
 // OpenCourse opens the list of the lessons.
-func (m *Model) OpenCourse() { m.lessons.OpenList(m) }
+func (m *Model) OpenCourse() { m.Lessons.OpenList(m) }

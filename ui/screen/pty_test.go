@@ -19,9 +19,11 @@ import (
 
 // programs are the programs that the test binary can run instead of its tests, by name.
 var programs = map[string]func() error{
-	"raftviz": func() error { return Run(context.Background(), Options{Lessons: TestLessons, Seed: 1, SeedSet: true}) },
+	"raftviz": func() error {
+		return Run(context.Background(), withTools(Options{Lessons: TestLessons, Seed: 1, SeedSet: true}))
+	},
 	"no mouse": func() error {
-		return Run(context.Background(), Options{Lessons: TestLessons, Seed: 1, SeedSet: true, Appearance: Appearance{NoMouse: true}})
+		return Run(context.Background(), withTools(Options{Lessons: TestLessons, Seed: 1, SeedSet: true, Appearance: Appearance{NoMouse: true}}))
 	},
 	"buggy": runBuggy,
 	"live":  runLive,
@@ -30,7 +32,7 @@ var programs = map[string]func() error{
 		if err != nil {
 			return err
 		}
-		return Run(context.Background(), Options{Recording: r})
+		return Run(context.Background(), withTools(Options{Recording: r}))
 	},
 }
 
@@ -179,10 +181,10 @@ func TestSuspendAndResume(t *testing.T) {
 // runBuggy runs the program with the additional keys of bugKeys, which make it panic.
 func runBuggy() error {
 	d := &panicking{Session: session.New("")}
-	m := newModel(d, grid.Plain(), "cluster seed=42")
+	m := modelWithTools(d, grid.Plain(), "cluster seed=42")
 	m.Keys.keys = append(m.Keys.keys, bugKeys(d)...)
 	err := m.loop(context.Background())
-	_ = m.engine.Close()
+	_ = m.Engine.Close()
 	return err
 }
 

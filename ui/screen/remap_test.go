@@ -38,11 +38,11 @@ func TestARemappedKeyReplacesTheOldOne(t *testing.T) {
 	s.Press("T")
 	s.Status("", "T does nothing here")
 	s.Press("m", "esc")
-	if s.M.overlay == nil {
+	if s.M.Overlay == nil {
 		t.Error("the old key closes the menu")
 	}
 	s.Press("f7")
-	if s.M.overlay != nil {
+	if s.M.Overlay != nil {
 		t.Error("the new key does not close the menu")
 	}
 }
@@ -61,7 +61,7 @@ func TestRemappedKeysAreShown(t *testing.T) {
 	s.Shows("Z ")
 	s.Press("?")
 	var help strings.Builder
-	for _, l := range s.M.helpPage(textWidth(s.M)).lines {
+	for _, l := range wholeHelp(s.M) {
 		for _, p := range l {
 			help.WriteString(p.Text + "\n")
 		}
@@ -74,7 +74,7 @@ func TestRemappedKeysAreShown(t *testing.T) {
 func TestTheReplayGivesItsKeyToAUsersBinding(t *testing.T) {
 	for _, action := range []string{"exact-ready", "lesson-steps"} {
 		s := openLesson(t, 120, 40, screentest.SmallLesson)
-		if s.M.Keys.remap(map[string][]string{action: {"@"}}); len(s.M.Keys.named("lesson-replay").keys) > 0 {
+		if s.M.Keys.remap(map[string][]string{action: {"@"}}); len(s.M.Keys.Named("lesson-replay").keys) > 0 {
 			t.Errorf("the replay keeps the key of %s", action)
 		}
 	}
@@ -142,7 +142,7 @@ func TestAppearanceRefusesUnknownValues(t *testing.T) {
 
 func TestTheUsersKeyWinsOverEveryDefault(t *testing.T) {
 	for _, other := range keyTable() {
-		if other.place != onMain || other.fixed() {
+		if other.Place != OnMain || other.fixed() {
 			continue
 		}
 		for _, key := range other.keys {
@@ -154,7 +154,7 @@ func TestTheUsersKeyWinsOverEveryDefault(t *testing.T) {
 				m := newKeymap(&lang.English)
 				m.hidden = hidden
 				m.remap(c.Keys)
-				if got := m.actionIn(onMain, config.Press(key)); got != keyaction.Redraw {
+				if got := m.ActionIn(OnMain, config.Press(key)); got != keyaction.Redraw {
 					t.Errorf("%q does %q, want redraw", key, got)
 				}
 			}
@@ -222,10 +222,10 @@ func TestALetterOfAnotherScriptCanBeBoundAndTyped(t *testing.T) {
 	s := remapped(t, map[string][]string{"tick-all": {"е"}, "menu-close": {"й"}})
 	s.Press("е")
 	s.Status("tick all", "")
-	if s.Press("m", "й"); s.M.overlay != nil {
+	if s.Press("m", "й"); s.M.Overlay != nil {
 		t.Error("the key does not close the menu")
 	}
-	if s.Press("?", "е"); s.M.overlay == nil {
+	if s.Press("?", "е"); s.M.Overlay == nil {
 		t.Error("a key of the main screen closes the help")
 	}
 	s.Press("/", "з")

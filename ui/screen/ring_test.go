@@ -83,7 +83,7 @@ func TestWhereTheRingBegins(t *testing.T) {
 	} {
 		t.Setenv("XDG_STATE_HOME", t.TempDir())
 		o := Options{Home: true, Lessons: TestLessons, Appearance: Appearance{StartsWithRing: true}}
-		p := &screen{screentest.Open(t, 80, 24, o.Probe)}
+		p := &screen{screentest.Open(t, 80, 24, withTools(o).Probe)}
 		for key := range strings.FieldsSeq(keys) {
 			p.Press(strings.ReplaceAll(key, "_", " "))
 		}
@@ -128,7 +128,7 @@ func TestALargeScreenHasTheTimersAndTheReady(t *testing.T) {
 				s.Shows("── Ready #", "CommittedEntries", " tick ")
 				if name == ringlayout.ViewName && key != "." {
 					s.Shows("a model")
-				} else if got := frametest.Items(s.M.drawn(), frame.Moment); s.M.Layout().Aside.Empty() || len(got) == 0 {
+				} else if got := frametest.Items(s.M.Drawn(), frame.Moment); s.M.Layout().Aside.Empty() || len(got) == 0 {
 					t.Errorf("%s with %d nodes lacks the chart after %q:\n%s", name, nodes, key, s.M.View())
 				}
 			}

@@ -108,7 +108,7 @@ func (localUser) NewSession(o Options) *session.Session {
 		return session.Limited(LinkLimits())
 	}
 	s := session.New(o.DataDir)
-	s.Keep(keptSteps)
+	s.Keep(KeptSteps)
 	return s
 }
 
@@ -139,8 +139,8 @@ func (localUser) End(m *Model)                            { m.Async(tea.Quit) }
 type user struct {
 	appearance Appearance
 	palette    *grid.Palette
-	// width and height are the size of the terminal in cells, 0 until it is known.
-	width, height int
+	// Width and height are the size of the terminal in cells, 0 until it is known.
+	Width, Height int
 	// noKeys is set for pictures on paper: see frame.Frame.NoKeys.
 	noKeys bool
 	// clipboard writes a text to the system's clipboard. It is nil if there is none. Then terminal gets the
@@ -148,9 +148,11 @@ type user struct {
 	clipboard func(text string) error
 	terminal  io.Writer
 	role      Role
-	lessons   Lessons
+	Lessons   Lessons
 	// raft has the versions of raft for new clusters: see Options.Raft.
 	raft view.Versions
+	// newTools is Options.Tools.
+	newTools func() []Tool
 	// usualHTTP is Options.UsualHTTP.
 	usualHTTP string
 	// raftexample is Options.Raftexample.
@@ -171,20 +173,20 @@ func (u *user) NoMotion() bool { return u.appearance.NoMotion }
 // The account counts their memory.
 func (m *Model) UseServer(terminal io.Writer, turns *cmdrunner.Turns, account *heapguard.Account) {
 	m.terminal = terminal
-	m.engine.Share(turns, account)
+	m.Engine.Share(turns, account)
 }
 
 // GuestLimits limit what the clusters of a guest can use. A step needs about 1 KB of memory.
 var GuestLimits = session.Limits{Steps: 50_000, Kept: 4000, Branches: 8, Line: 1000}
 
-// whyNoFiles returns why the user can name no files, "" if they can.
-func whyNoFiles(m *Model) string {
-	return Unless(m.role.Rights().Files && m.engine.UsesFiles(), m.T("files cannot be used over the network"))
+// WhyNoFiles returns why the user can name no files, "" if they can.
+func WhyNoFiles(m *Model) string {
+	return Unless(m.role.Rights().Files && m.Engine.UsesFiles(), m.T("files cannot be used over the network"))
 }
 
-// offers reports whether the user can run a command.
-func (m *Model) offers(s *command.Spec) bool {
-	return (!s.NamesFiles() || whyNoFiles(m) == "") && !(inPage && s.OnlyPauses)
+// Offers reports whether the user can run a command.
+func (m *Model) Offers(s *command.Spec) bool {
+	return (!s.NamesFiles() || WhyNoFiles(m) == "") && !(InPage && s.OnlyPauses)
 }
 
 // ProgressFile returns the file with the reader's progress in the lessons, "" if the user has no

@@ -113,10 +113,10 @@ func (m *Model) loop(ctx context.Context, options ...tea.ProgramOption) error {
 	background, stop := context.WithCancel(ctx)
 	defer stop()
 	p := s.Program(background, options...)
-	m.serve(p.Send)
+	m.tools.start(m, p.Send)
 	err := runProgram(p)
 	for _, served := range s.open { // no request changes a session while it is rescued
-		err = cmp.Or(err, served.closePorts())
+		err = cmp.Or(err, served.tools.close())
 	}
 	failed := s.Err()
 	if wasNotAsked := s.Top().interrupted || err != nil || s.hasPanicked(); wasNotAsked {

@@ -79,21 +79,21 @@ func TestEscStopsALongCommand(t *testing.T) {
 	s.M.Update(screentest.Runes("t"))
 	s.Shows("a command is running")
 	s.M.Update(screentest.Runes("?"))
-	if s.M.overlay == nil {
+	if s.M.Overlay == nil {
 		t.Error("the help does not open while a command is running")
 	}
 	s.M.Update(tea.KeyMsg{Type: tea.KeyEsc})
 	s.M.Update(tea.KeyMsg{Type: tea.KeyEsc})
 	s.WaitUntilIdle(msgs)
 	s.Status("wait", "stopped after")
-	if got, want := s.M.Viewer.Step(s.M.Viewer.Newest()).View.Step, s.M.engine.Snapshot().Lab.Len()-1; got != want {
+	if got, want := s.M.Viewer.Step(s.M.Viewer.Newest()).View.Step, s.M.Engine.Snapshot().Lab.Len()-1; got != want {
 		t.Errorf("the newest step on the screen is %d, want %d", got, want)
 	}
 }
 
 func TestClosingTheEngineStopsALongCommand(t *testing.T) {
 	s, _ := waiting(t)
-	if err := s.M.engine.Close(); err != nil {
+	if err := s.M.Engine.Close(); err != nil {
 		t.Error(err)
 	}
 }
@@ -176,7 +176,7 @@ func (b broken) Lab() *cluster.Lab { return nil }
 
 func TestAFailedFirstCommandEndsTheProgram(t *testing.T) {
 	want := errors.New("no disk")
-	m := newModel(broken{session.New(""), want}, grid.Plain(), "cluster")
+	m := modelWithTools(broken{session.New(""), want}, grid.Plain(), "cluster")
 	if err := runModel(t, m, ""); !errors.Is(err, want) {
 		t.Errorf("the program ends with %v, want %v", err, want)
 	}

@@ -29,13 +29,13 @@ func (a alone) Update(msg tea.Msg) (tea.Model, tea.Cmd) { return a.Top().Update(
 
 // drive returns a screen whose updates wait for the end of every command.
 func drive(t testing.TB, m *Model) *screen {
-	m.lessons = TestLessons
+	m.Lessons = TestLessons
 	return &screen{screentest.New[*Model](t, alone{probeOf(m)})}
 }
 
 // newScreen is drive for a lab that runs these lines first.
 func newScreen(t testing.TB, d cmdrunner.Driver, lines ...string) *screen {
-	m := newModel(d, grid.Plain(), lines...)
+	m := modelWithTools(d, grid.Plain(), lines...)
 	m.Language = frametest.Language
 	return drive(t, m)
 }
@@ -62,7 +62,7 @@ func (s *screen) showsNewest(step int) {
 
 // textWidth returns the width of the text of a dialog, in columns.
 func textWidth(m *Model) int {
-	width, _ := scene.DialogText(m.width, m.height)
+	width, _ := scene.DialogText(m.Width, m.Height)
 	return width
 }
 
@@ -80,4 +80,11 @@ var allFeatures = Features{
 	Listen: func(host string, port func(view.NodeID) int, ids ...view.NodeID) (endpoint.Ports, error) {
 		return api.Listen(host, port, ids...)
 	},
+}
+
+func succeed(t testing.TB, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
 }

@@ -20,7 +20,7 @@ import (
 // terminal exactly, if panes overlap, or if two drawings of it differ.
 func checkScreen(m *Model) error {
 	text := m.View()
-	if m.width == 0 || m.Viewer.Len() == 0 {
+	if m.Width == 0 || m.Viewer.Len() == 0 {
 		if text != "" {
 			return fmt.Errorf("the screen shows %q before its size and the first step are known", text)
 		}
@@ -28,7 +28,7 @@ func checkScreen(m *Model) error {
 	}
 	f := m.Frame()
 	drawn := m.drawFrame(f).Render(grid.Plain())
-	err := errors.Join(checkText(drawn, m.width, m.height), checkLayout(scene.Layout(f, m.width, m.height), f))
+	err := errors.Join(checkText(drawn, m.Width, m.Height), checkLayout(scene.Layout(f, m.Width, m.Height), f))
 	// While a command runs, its progress can change between the two drawings.
 	// The blanks beside an emoji can be in other places: see grid.Render.
 	signs := func(text string) string { return strings.ReplaceAll(text, " ", "") }

@@ -53,9 +53,9 @@ func (m *Model) moveCursor(p frame.Pane, by int) {
 		step, by = -1, -by
 	}
 	for range by {
-		f := m.drawn()
+		f := m.Drawn()
 		keepTops(&m.Viewer, f.Tops)
-		here := cmp.Or(m.Viewer.Cursor(p), m.itemOfWalk())
+		here := cmp.Or(m.Viewer.Cursor(p), f.WalkItem())
 		next := f.Next(p, here, step)
 		if next == here {
 			return
@@ -71,7 +71,7 @@ func jump(end int) Action {
 	return func(m *Model) {
 		if m.Viewer.Pane() == frame.NodesPane || m.Viewer.IsInExact() && !selectsExactRow(&m.Viewer) {
 			id := [...]keyaction.ID{keyaction.FirstStep, keyaction.Newest}[end]
-			m.Keys.row(id).perform(m)
+			m.Keys.Row(id).Perform(m)
 			return
 		}
 		if end == 0 && m.Viewer.Pane() == frame.EventsPane && m.Viewer.Found() != nil && m.Viewer.Found().Done(m.Viewer.Len()) < 100 {
@@ -82,7 +82,7 @@ func jump(end int) Action {
 			jumpInTable(m, end)
 			return
 		}
-		m.choose(m.Viewer.Pane(), m.drawn().Ends[m.Viewer.Pane()][end])
+		m.choose(m.Viewer.Pane(), m.Drawn().Ends[m.Viewer.Pane()][end])
 		m.checkSelected()
 	}
 }
@@ -127,7 +127,7 @@ func (m *Model) choose(p frame.Pane, t frame.Item) {
 	if isCall := t.Kind == frame.Code || t.Kind == frame.Stage; isCall && !m.Status.Current().Explains && !m.Status.Current().Busy {
 		m.Status.Clear() // an old result would hide the caption of the call
 	}
-	keepTops(&m.Viewer, m.drawn().Tops)
+	keepTops(&m.Viewer, m.Drawn().Tops)
 }
 
 func (m *Model) chooseNode(id view.NodeID) {
@@ -185,7 +185,7 @@ func togglePin(m *Model) {
 		m.Viewer.SelectActingNode()
 	}
 	if m.Status.Current().Explains && m.Status.Command().GoesByReady() {
-		m.tell(m.Viewer.At())
+		m.Tell(m.Viewer.At())
 		return
 	}
 	m.Status.ShowNote(m.T("following the node that acts"))
@@ -237,7 +237,7 @@ func selectedMessage(v *viewer.Viewer) int { return int(v.Item(frame.MessagesPan
 // targetOfRestart is nodeToRestart for the key itself. No advice names a removed node, but a user can select one if no member is down.
 func targetOfRestart(v *viewer.Viewer) (id view.NodeID, isClear bool) {
 	down := v.View().Where(func(n *view.Node) bool { return n.Down() && !n.Starting() && !n.Remote })
-	if id, isClear = nodeToRestart(v); id != 0 || len(down) == 0 {
+	if id, isClear = NodeToRestart(v); id != 0 || len(down) == 0 {
 		return id, isClear
 	}
 	if slices.Contains(down, v.Selected()) {
@@ -246,8 +246,8 @@ func targetOfRestart(v *viewer.Viewer) (id view.NodeID, isClear bool) {
 	return down[0], false
 }
 
-// nodeToRestart is subject.ToRestart for the shown step.
-func nodeToRestart(v *viewer.Viewer) (id view.NodeID, isClear bool) {
+// NodeToRestart is subject.ToRestart for the shown step.
+func NodeToRestart(v *viewer.Viewer) (id view.NodeID, isClear bool) {
 	return subject.ToRestart(v.View(), v.Selected())
 }
 
@@ -307,7 +307,7 @@ func (m *Model) follow(out Outcome) {
 // tick belongs to all nodes.
 func (m *Model) isStepping(out Outcome) bool {
 	goesToStep := out.Spec.Does(command.GoesTo) && !m.Viewer.ByTicks()
-	return goesToStep || out.isBreak() || out.Spec.Does(command.RunsToReady, command.GoesBackToReady, command.RunsSteps,
+	return goesToStep || out.IsBreak() || out.Spec.Does(command.RunsToReady, command.GoesBackToReady, command.RunsSteps,
 		command.GoesForward, command.GoesBack, command.RunsStages, command.RunsReady, command.Explores)
 }
 
@@ -317,15 +317,15 @@ func (m *Model) notePace(out Outcome, before int) {
 	kind := m.Viewer.Step(m.Viewer.At()).Kind
 	stopsAtReady := out.Spec.Does(command.RunsToReady) && kind == view.KindTake
 	stopsAtMessage := out.Spec.Does(command.RunsUntil) && kind == view.KindDeliver
-	asksForStep := out.isOneStep() || out.isBreak() || out.Spec.Does(command.RunsStages, command.RunsReady)
+	asksForStep := out.isOneStep() || out.IsBreak() || out.Spec.Does(command.RunsStages, command.RunsReady)
 	isSingle := stopsAtReady || stopsAtMessage || asksForStep || m.Viewer.Past()
 	m.Viewer.NotePace(before, isSingle)
 }
 
 // choosesNode reports whether a menu about the selected node is open.
 func (m *Model) choosesNode() bool {
-	me, ok := m.overlay.(*Menu)
-	return ok && me.aboutNode
+	me, ok := m.Overlay.(*Menu)
+	return ok && me.AboutNode
 }
 
 // keepTops lets the lists stay as drawing has scrolled them.

@@ -21,7 +21,7 @@ import (
 // describe returns the description of the selected item. If nothing is selected, it shows an error
 // and returns nil.
 func (m *Model) describe() *inspect.Description {
-	f := m.drawn()
+	f := m.Drawn()
 	about := inspect.Describe(f, m.inspectedItem(f))
 	if about == nil {
 		m.Status.ShowError(m.F("nothing is selected; select an item with %s, %s or a click", m.Keys.Of(keyaction.Down), m.Keys.Of(keyaction.Up)))
@@ -46,7 +46,7 @@ func (m *Model) inspectedItem(f *frame.Frame) frame.Item {
 
 // openSelected shows more about the selected item. For an incident of the report, these are its steps.
 func openSelected(m *Model) {
-	if m.openRecorded(m.Viewer.Cursor(m.Viewer.Pane())) {
+	if m.tools.inspect(m, m.Viewer.Cursor(m.Viewer.Pane())) {
 		return
 	}
 	switch {
@@ -63,11 +63,11 @@ func openSelected(m *Model) {
 
 func openInspector(m *Model) {
 	if about := m.describe(); about != nil {
-		m.showDescription(about)
+		m.ShowDescription(about)
 	}
 }
 
-func (m *Model) showDescription(about *inspect.Description) { m.overlay = m.newInspector(about) }
+func (m *Model) ShowDescription(about *inspect.Description) { m.Overlay = m.newInspector(about) }
 
 // inspectorPage keeps the layout of a description for one width, because a Ready can have thousands of rows.
 type inspectorPage struct {
@@ -94,29 +94,29 @@ func (p *inspectorPage) fit(width int) *inspectorPage {
 }
 
 // newInspector returns the pager for a description.
-func (m *Model) newInspector(about *inspect.Description) *pager {
-	page := &inspectorPage{about: about, isASCII: m.Keys.charset.ASCII, width: -1}
-	p := &pager{Pager: dialog.Pager{
+func (m *Model) newInspector(about *inspect.Description) *Pager {
+	page := &inspectorPage{about: about, isASCII: m.Keys.Charset.ASCII, width: -1}
+	p := &Pager{Pager: dialog.Pager{
 		Title: m.Say(about.Title), Whole: about.Text, Cause: about.CauseStep(),
 		Lines: func(width int) []frame.Line { return page.fit(width).lines },
 		Links: func(width int) []grid.Rect { return page.fit(width).links },
 	}}
 	p.Open = func(link int) {
-		next := m.newInspector(page.open(m.drawn(), link))
-		next.Back, m.overlay = &m.overlay.(*pager).Pager, next
+		next := m.newInspector(page.open(m.Drawn(), link))
+		next.Back, m.Overlay = &m.Overlay.(*Pager).Pager, next
 	}
 	return p
 }
 
 // followLink opens the chosen link, or goes back from one. It reports whether the key means that.
-func (p *pager) followLink(m *Model, k tea.KeyMsg) bool {
-	isInspect := m.Keys.actionIn(onMain, k) == keyaction.Inspect
-	isFirstCloseKey := slices.Contains(m.Keys.row(keyaction.DialogClose).firstKey(), k.String())
-	switch link := p.Chosen(p.size(m)); {
+func (p *Pager) followLink(m *Model, k tea.KeyMsg) bool {
+	isInspect := m.Keys.ActionIn(OnMain, k) == keyaction.Inspect
+	isFirstCloseKey := slices.Contains(m.Keys.Row(keyaction.DialogClose).FirstKey(), k.String())
+	switch link := p.Chosen(p.Size(m)); {
 	case isInspect && link >= 0:
 		p.Open(link)
 	case p.Back != nil && (isInspect || isFirstCloseKey):
-		m.overlay = &pager{Pager: *p.Back}
+		m.Overlay = &Pager{Pager: *p.Back}
 	default:
 		return false
 	}
@@ -124,16 +124,16 @@ func (p *pager) followLink(m *Model, k tea.KeyMsg) bool {
 }
 
 // withLinkKeys adds the hints for followLink.
-func (p *pager) withLinkKeys(m *Model, keys []frame.Hint) []frame.Hint {
+func (p *Pager) withLinkKeys(m *Model, keys []frame.Hint) []frame.Hint {
 	for i := range keys {
 		if p.Back != nil && keys[i].Action == keyaction.DialogClose.Name() {
 			keys[i].Does = m.Within("key", "back")
 		}
 	}
-	if p.Chosen(p.size(m)) < 0 {
+	if p.Chosen(p.Size(m)) < 0 {
 		return keys
 	}
-	return slices.Insert(keys, 0, m.hintFor(keyaction.Inspect, m.Within("key", "inspect")))
+	return slices.Insert(keys, 0, m.Keys.HintFor(keyaction.Inspect, m.Within("key", "inspect")))
 }
 
 // withASCIIComparisons writes ">=" for "≥". The grid has one cell for a sign, and "12 > 12" would be false.
@@ -146,12 +146,10 @@ func withASCIIComparisons(lines []frame.Line) []frame.Line {
 	return lines
 }
 
-func copySelected(m *Model) {
-	if _, text := m.describeRecorded(m.Viewer.Cursor(m.Viewer.Pane())); text != "" {
-		m.copy(text)
-	} else if exact := m.exactToCopy(); exact != nil {
-		m.copy(exact.Literal())
+func CopySelected(m *Model) {
+	if exact := m.exactToCopy(); exact != nil {
+		m.CopyText(exact.Literal())
 	} else if about := m.describe(); about != nil {
-		m.copy(about.Text())
+		m.CopyText(about.Text())
 	}
 }

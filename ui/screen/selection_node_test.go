@@ -109,7 +109,7 @@ func TestAChoiceWithoutANoteReplacesTheCaptionOfAnotherNode(t *testing.T) {
 func TestAPauseLeavesTheFrameToAnOpenMenuOfTheNode(t *testing.T) {
 	for name, openMenu := range map[string]func(*screen){
 		"key": func(s *screen) { s.Press("f"); s.Send(s.M.Pause) },
-		"tap": func(s *screen) { s.Send(func() { nodeMenu(s.M, 3).Act(s.M) }) },
+		"tap": func(s *screen) { s.Send(func() { tapNode(s.M, 3) }) },
 	} {
 		s := ledByN1(t, "")
 		s.Press("p", "enter", "enter", "alt+3", "P")
@@ -167,7 +167,7 @@ func TestTheFrameOfALiveClusterStaysAfterAPut(t *testing.T) {
 func TestThePauseOfALiveClusterMovesTheFrameToTheNodeThatHasActed(t *testing.T) {
 	for name, pause := range map[string]func(*screen){
 		"by the user": func(s *screen) { s.Press("P") },
-		"by a client": func(s *screen) { s.M.engine.Run(command.Read("pause")); s.passTime() },
+		"by a client": func(s *screen) { s.M.Engine.Run(command.Read("pause")); s.passTime() },
 	} {
 		s := openLive(t)
 		s.Do("crash 1", "put x 1")
@@ -237,7 +237,7 @@ func TestAClientMovesTheFrameUnlessItsNodeIsChosenOrHasAMenuOpen(t *testing.T) {
 		s := ledByN1(t, "")
 		s.Do("tick 2")
 		s.Press(strings.Fields(keys)...)
-		s.Send(func() { s.M.clientRan(s.M, "PUT", s.M.engine.Run(command.Read("put x 1"))) })
+		s.Send(func() { s.M.Engine.Run(command.Read("put x 1")); s.M.CatchUp(true) })
 		if keys == "alt+2" { // the box shows the request
 			s.frames(want, 1)
 		} else {

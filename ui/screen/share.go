@@ -32,7 +32,7 @@ func (u *user) addressOf(l link.Link) string {
 
 // share shows a link to the screen, and copies it.
 func share(m *Model) {
-	m.pauseLab() // the next step would replace an error
+	m.PauseLab() // the next step would replace an error
 	s, err := linkTo(m)
 	if err != nil {
 		m.Status.ShowError(m.F("%s: %v", "share", err))
@@ -43,8 +43,8 @@ func share(m *Model) {
 	if strings.HasPrefix(address, "file:") {
 		text += "\n\n" + m.T("This link names a file on your computer. Others paste it into their raftviz.")
 	}
-	m.overlay = &pager{Pager: dialog.Pager{Title: m.T("a link to this screen"), Lines: dialog.TextLines(text), Text: address, Bare: !inPage}}
-	m.copy(address)
+	m.Overlay = &Pager{Pager: dialog.Pager{Title: m.T("a link to this screen"), Lines: dialog.TextLines(text), Text: address, Bare: !InPage}}
+	m.CopyText(address)
 }
 
 // linkTo returns the link to the screen.
@@ -56,7 +56,7 @@ func linkTo(m *Model) (SharedLink, error) {
 		return SharedLink{}, say.Errorf(`write the address of raftviz's page into the configuration: page = "https://…"`)
 	case m.running != nil:
 		return SharedLink{}, say.Errorf("%s", WhyBusy(m))
-	case m.home != nil && m.home.atStart:
+	case m.Home != nil && m.Home.AtStart:
 		return SharedLink{}, nil
 	}
 	return m.mode.Share(m)
@@ -64,10 +64,10 @@ func linkTo(m *Model) (SharedLink, error) {
 
 // Share returns a link with the session.
 func (labMode) Share(m *Model) (SharedLink, error) {
-	if t := m.mode.Traits(); t.ReadOnly || t.realTime {
+	if t := m.mode.Traits(); t.ReadOnly || t.RealTime {
 		return SharedLink{}, say.Errorf("a link can repeat only a lab or a lesson")
 	}
-	text, err := m.engine.Saved()
+	text, err := m.Engine.Saved()
 	if len(text) > link.MaxText {
 		err = say.Errorf("the session has %d bytes; at most %d are allowed", len(text), link.MaxText)
 	}
@@ -84,7 +84,7 @@ func saveScreenshot(m *Model, args []string) {
 		m.Status.ShowError(m.T("screenshot: give the name of one file that ends in .svg"))
 		return
 	}
-	picture := m.draw().SVG(m.display().Look(m.appearance.Theme))
+	picture := SVG(m)
 	if disk.OutputsAreDownloads {
 		_ = os.Remove(userfile.Local.WithHome(args[0])) // there need not be an earlier one
 	}
@@ -94,3 +94,6 @@ func saveScreenshot(m *Model, args []string) {
 	}
 	m.Status.ShowNote(m.F("the picture is in %s", args[0]))
 }
+
+// SVG returns a picture of the screen.
+func SVG(m *Model) string { return m.draw().SVG(m.display().Look(m.appearance.Theme)) }

@@ -2,12 +2,15 @@ package screen
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"raftviz/cluster/say"
+	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/caption/subject"
+	"raftviz/ui/internal/pane/offer"
 	"raftviz/ui/internal/scene"
 	"raftviz/ui/internal/views/faultrow"
 	"raftviz/ui/lessons/lessonview"
@@ -24,7 +27,7 @@ func (m *Model) arrival() subject.Arrival {
 // caption returns the caption of the subject. v has what the mode adds.
 func (m *Model) caption(v subject.Voice) subject.Caption {
 	v.Language, v.Arrival, v.UnpinKey = m.Language, m.arrival(), m.Keys.Of(keyaction.FollowNode)
-	v.Room = captionRoom(m.width)
+	v.Room = captionRoom(m.Width)
 	return m.Viewer.Situation().Subject().Caption(v)
 }
 
@@ -50,12 +53,12 @@ func (m *Model) showCaption(c subject.Caption, advice string) {
 	if c.Topic == subject.Timers {
 		advice = tickAdvice(m)
 	}
-	if advice == howToStep(m) && c.Unsaid(advice) != "" { // the bottom line has these keys too
+	if advice == HowToStep(m) && c.Unsaid(advice) != "" { // the bottom line has these keys too
 		advice = ""
 	}
 	prelude := m.Status.BeginCaption()
 	m.Status.Explain(subject.Sentences(prelude, c.Text(advice)))
-	if advice == howToStep(m) && m.cutsStatus() { // the bottom line has these keys too, so they need not cover the Ready
+	if advice == HowToStep(m) && m.CutsStatus() { // the bottom line has these keys too, so they need not cover the Ready
 		advice = ""
 	}
 	m.showWithWay(status.Caption{Node: m.Viewer.Situation().Node(), Topic: c.Topic, Body: subject.Sentences(prelude, c.Body(advice)), Advice: advice, Unsaid: c.Unsaid(advice)}, c.Way)
@@ -65,7 +68,7 @@ func (m *Model) showCaption(c subject.Caption, advice string) {
 // end of the caption is cut.
 func (m *Model) showWithWay(c status.Caption, way string) {
 	m.Status.Explain(subject.Sentences(c.Body, way, c.Advice))
-	if way != "" && m.cutsStatus() {
+	if way != "" && m.CutsStatus() {
 		m.Status.Explain(subject.Sentences(way, c.Body, c.Advice))
 	}
 	c.Text = m.Status.Current().Note
@@ -90,9 +93,9 @@ func (m *Model) replaceStaleCaption() {
 	}
 }
 
-// tell gives a screen without a narrator the caption of the Ready or the step to which the user has gone. A note of the
+// Tell gives a screen without a narrator the caption of the Ready or the step to which the user has gone. A note of the
 // command comes before that of a step, unless it is the position, which the header of a recording has.
-func (labMode) tell(m *Model, _ int) {
+func (labMode) Tell(m *Model, _ int) {
 	c := m.caption(subject.Voice{})
 	hasNote := m.Status.Current().Note != "" && !(m.mode.Traits().ReadOnly && m.Viewer.Situation().WentByStep(m.arrival()))
 	if c.Topic >= subject.Ready || !hasNote {
@@ -103,7 +106,7 @@ func (labMode) tell(m *Model, _ int) {
 // adviseRestart names the key that restarts the node which has crashed in the shown step. It returns "" for none, and if the
 // story has ended, because the narrator then names that key itself.
 func adviseRestart(m *Model) string {
-	down, isClear := nodeToRestart(&m.Viewer)
+	down, isClear := NodeToRestart(&m.Viewer)
 	was := m.Viewer.Step(max(m.Viewer.At()-1, m.Viewer.Oldest())).View.Node(down) // nil if this step has added it
 	hasJustCrashed := down != 0 && (was == nil || was.Up)
 	if canRestart := isClear && !m.Viewer.Playing() && !m.Viewer.Past(); !hasJustCrashed || !canRestart {
@@ -136,19 +139,19 @@ func showNews(m *Model, f *frame.Frame) {
 		return
 	}
 	in := m.Viewer.Situation()
-	hasReady := f.Page == frame.ClusterPage && (!m.hasLesson() || m.mode.Lesson().Detail().HasReady()) || f.Page == frame.ReadyPage
+	hasReady := f.Page == frame.ClusterPage && (!m.HasLesson() || m.mode.Lesson().Detail().HasReady()) || f.Page == frame.ReadyPage
 	if hasReady && !in.Plays && !in.Passes && in.IsOfOther(m.Viewer.Step(step)) {
 		return
 	}
 	const margins = 4
-	news := grid.FirstClause(in.News(m.Language, m.Viewer.Step(step)), m.width-margins)
-	f.Status = frame.Status{Explains: true, Note: grid.ClipWords(news, m.width-margins)}
+	news := grid.FirstClause(in.News(m.Language, m.Viewer.Step(step)), m.Width-margins)
+	f.Status = frame.Status{Explains: true, Note: grid.ClipWords(news, m.Width-margins)}
 }
 
 // showsPlainRing reports whether a lesson has the ring for beginners. Its messages speak for themselves, and a caption would
 // have words that the lesson has not explained.
 func (m *Model) showsPlainRing() bool {
-	return m.hasLesson() && showsRing(m) && !m.mode.Lesson().Detail().HasReady()
+	return m.HasLesson() && showsRing(m) && !m.mode.Lesson().Detail().HasReady()
 }
 
 // shownHints has the step at which each hint was shown first.
@@ -221,4 +224,40 @@ func spokenDialog(d *frame.Dialog) (text, choice string) {
 
 func spokenItem(it frame.MenuItem) string {
 	return status.OneLine(it.Key + " " + it.Does + ", " + it.Line + " " + it.Disabled)
+}
+
+// ServesCurl reports whether a node has a REST API at the newest step.
+func ServesCurl(m *Model) bool {
+	hasPort := func(n *view.Node) bool { return m.APIAddress(n.ID) != "" }
+	return m.APIAddress != nil && m.Viewer.Len() > 0 && slices.ContainsFunc(m.Viewer.Step(m.Viewer.Newest()).Nodes, hasPort)
+}
+
+// inviteCurl says how to send the first request. It returns "" without a REST API.
+func inviteCurl(m *Model) string {
+	switch {
+	case !ServesCurl(m):
+		return ""
+	case m.Layout().Curl.Empty():
+		return m.T("Type :help curl for the requests that another terminal can send.")
+	}
+	return m.T("Run the curl line below in another terminal. :help curl has three more.")
+}
+
+// adviseFirstRequest is inviteCurl for a paused lab that would accept a put, and has not had one.
+func adviseFirstRequest(m *Model) string {
+	if isPausedAtNewest := !m.Viewer.Playing() && !m.Viewer.Past(); m.APIAddress == nil || !isPausedAtNewest {
+		return ""
+	}
+	if hasHadRequest := len(m.Viewer.Summary().OperationsUpTo(m.Viewer.At())) > 0; hasHadRequest || offer.Put(m.Viewer.View()).Exists() {
+		return ""
+	}
+	return inviteCurl(m)
+}
+
+// welcomeClient returns the first caption of a new cluster with a REST API, "" without one.
+func welcomeClient(m *Model) string {
+	if !ServesCurl(m) {
+		return ""
+	}
+	return subject.Sentences(m.F("A put needs a leader, so press %s and wait for the election.", m.Keys.Of(keyaction.Play)), inviteCurl(m))
 }

@@ -115,7 +115,7 @@ func TestAScreenWithoutNarratorAnswersKeysButTellsNoStory(t *testing.T) {
 }
 
 func TestAPictureOfAScriptHasACaption(t *testing.T) {
-	h, err := NewHeadless(Options{}, 120, 36)
+	h, err := NewHeadless(withTools(Options{}), 120, 36)
 	if err != nil {
 		t.Fatal(err)
 	}

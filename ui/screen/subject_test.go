@@ -44,7 +44,7 @@ func (a *agreement) problem(m *Model) string {
 			return fmt.Sprintf("the title names %s, but the Ready is that of %v", title[1], node)
 		}
 	}
-	isLessonNews := m.hasLesson() && (m.Viewer.Playing() || title == nil) // they stay for a while, and are about any node
+	isLessonNews := m.HasLesson() && (m.Viewer.Playing() || title == nil) // they stay for a while, and are about any node
 	if !f.Status.Explains || isLessonNews {
 		return ""
 	}
@@ -103,21 +103,21 @@ func (a *agreement) agreesAfterRandomKeys(s *screen, seed uint64, presses int) {
 	for range presses {
 		keys, played, before := subjectKeys[u.IntN(len(subjectKeys))], u.M.Player.On(), u.M.Frame().ReadyNode()
 		awaitsReady := slices.ContainsFunc(u.M.Viewer.View().Nodes, func(n *view.Node) bool { return n.ReadyWaiting })
-		if keys == ")" && u.M.mode.Traits().realTime && !awaitsReady { // an idle live cluster would tick for seconds
+		if keys == ")" && u.M.mode.Traits().RealTime && !awaitsReady { // an idle live cluster would tick for seconds
 			keys = "("
 		}
 		u.pressed = append(u.pressed, keys)
 		for key := range strings.FieldsSeq(keys) {
 			u.Press(strings.Replace(key, "space", " ", 1))
 		}
-		u.M.overlay = nil
+		u.M.Overlay = nil
 		if now := u.M.Frame().ReadyNode(); keys == "P" && played && now != before {
 			u.fail("the pause has replaced the Ready of %v by that of %v", before, now)
 		}
 		check()
 		for i := u.IntN(8); i > 0 && u.M.Viewer.Playing(); i-- {
 			u.passTime()
-			u.M.overlay = nil
+			u.M.Overlay = nil
 			check()
 		}
 	}

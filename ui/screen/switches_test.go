@@ -157,7 +157,7 @@ func TestNoSwitchPassesUntold(t *testing.T) {
 			words := strings.NewReplacer("N", v.Word(v.Nodes[r.IntN(len(v.Nodes))].ID), "F", fmt.Sprint(min(len(v.Nodes)+1, view.MaxNodes)))
 			for _, line := range lines {
 				s.Enter(words.Replace(line))
-				s.M.overlay = nil
+				s.M.Overlay = nil
 			}
 			for range 20 {
 				told += s.checkSwitchesAreTold()

@@ -53,7 +53,7 @@ func (p *Probe) SetMaxWait(d time.Duration) { p.Top().maxWait = d }
 func (p *Probe) Idle() bool {
 	m := p.Top()
 	searches := m.Viewer.Found() != nil && m.Viewer.Found().Done(m.Viewer.Len()) < 100
-	readsCourse := m.home != nil && m.home.lessons == ""
+	readsCourse := m.Home != nil && !m.Home.IsLoaded()
 	return !m.Busy() && !m.lookups.looking && !searches && !readsCourse
 }
 
@@ -71,21 +71,21 @@ func (p *Probe) PlayerTimer() (tea.Msg, time.Duration) {
 }
 
 // OpenPrompt opens the prompt with a text, in place of any dialog or menu.
-func (p *Probe) OpenPrompt(text string) { p.Top().openPrompt(text) }
+func (p *Probe) OpenPrompt(text string) { p.Top().OpenPrompt(text) }
 
 // UnsuppliedKeys returns the names of the lesson's keys that have neither an action nor a refusal on the visible screen.
 func (p *Probe) UnsuppliedKeys() (names []string) {
 	m := p.Top()
 	for _, b := range m.Keys.keys {
-		if b.place == onLesson && b.do == nil && b.whyNot(m) == "" {
-			names = append(names, b.id.Name())
+		if b.Place == OnLesson && b.Do == nil && b.WhyNot(m) == "" {
+			names = append(names, b.ID.Name())
 		}
 	}
 	return names
 }
 
 // Drawn returns the frame of the visible screen, with the places of its items.
-func (p *Probe) Drawn() *frame.Frame { return p.Top().drawn() }
+func (p *Probe) Drawn() *frame.Frame { return p.Top().Drawn() }
 
 // TopStatus returns the status row of the visible screen.
 func (p *Probe) TopStatus() frame.Status { return p.Top().Status.Current() }

@@ -43,29 +43,25 @@ func stepBack(m *Model) {
 
 func (m *Model) lookAt(step int) { look(fmt.Sprintf("goto %d", step))(m) }
 
-// toNewest is the command that goes to the newest step. The screen then also shows the steps that follow.
-const toNewest = "goto newest"
+// ToNewest is the command that goes to the newest step. The screen then also shows the steps that follow.
+const ToNewest = "goto newest"
 
 func lookAtNewest(m *Model) {
 	m.Viewer.Deselect(frame.SpaceTimePane) // else a live cluster's screen stays there: see staysAtStep
-	look(toNewest)(m)
+	look(ToNewest)(m)
 }
 
-// undo takes back the last command. If the lab plays, it pauses first, because it would make the same steps again.
-func undo(m *Model) {
-	if m.isTouring() {
-		m.Status.ShowError(m.F("a tour has no command of yours to take back; %s goes to its previous stop", m.Keys.Of(keyaction.Back)))
-		return
-	}
+// Undo takes back the last command, and then calls a function, unless it fails.
+// If the lab plays, it pauses first, because it would make the same steps again.
+func Undo(m *Model, then func()) {
 	m.Pause()
-	branch := m.Viewer.State().Branch.Name
 	m.Begin("undo", func(out Outcome) {
-		m.report(out, 0)
+		m.Report(out, 0)
 		if out.Err != nil {
 			return
 		}
 		m.Status.Show(frame.Status{Line: out.Text, Note: m.Status.Join(strings.TrimSpace(m.Say(out.Output)), m.F("%s runs it again", m.Keys.Of(keyaction.Redo)))})
-		m.returnToOrigin(branch)
+		then()
 	})
 }
 
@@ -73,9 +69,9 @@ func undo(m *Model) {
 func redo(m *Model) {
 	before := m.Viewer.At()
 	m.Begin("redo", func(out Outcome) {
-		m.report(out, 0)
-		if m.mode.Traits().narrated && !m.hasResult(out) {
-			m.tell(before)
+		m.Report(out, 0)
+		if m.mode.Traits().Narrated && !m.hasResult(out) {
+			m.Tell(before)
 		}
 	})
 }
@@ -92,12 +88,12 @@ func lookAtConflict(m *Model) {
 	}
 	m.Pause()
 	m.Begin(fmt.Sprintf("goto %d", step), func(out Outcome) {
-		m.report(out, 0)
+		m.Report(out, 0)
 		if out.Err != nil {
 			return
 		}
 		m.Status.SetNote(m.Say(v))
-		if m.cutsStatus() {
+		if m.CutsStatus() {
 			m.OpenText(out.Text, m.Status.Current().Note)
 		}
 	})
@@ -169,8 +165,8 @@ func toNext(is func(*view.Step) bool, none say.Word, line string) Action {
 			}
 		}
 		problem := m.F(string(none), m.Viewer.Selected())
-		if whyNoChange(m) == "" {
-			problem = m.Status.Join(problem, m.F("the command :%s starts a branch here", lineFor(&m.Viewer, line)))
+		if WhyNoChange(m) == "" {
+			problem = m.Status.Join(problem, m.F("the command :%s starts a branch here", LineFor(&m.Viewer, line)))
 		}
 		m.Status.ShowError(problem)
 	}
@@ -227,7 +223,7 @@ func sends(s *view.Step, message int) bool {
 func (m *Model) deselectSpaceTime() {
 	const p = frame.SpaceTimePane
 	m.Viewer.Scroll(p, 0)
-	if m.Viewer.Item(p) != (frame.Item{}) && (m.Viewer.Page() != frame.SpaceTimePage || m.width == 0 || m.drawn().Tops[p] != 0) {
+	if m.Viewer.Item(p) != (frame.Item{}) && (m.Viewer.Page() != frame.SpaceTimePage || m.Width == 0 || m.Drawn().Tops[p] != 0) {
 		m.Viewer.Deselect(p)
 	}
 }

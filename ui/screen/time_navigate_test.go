@@ -110,14 +110,14 @@ func countSent(m *Model) int {
 func TestKeysFindTheSelectedOneOfTwoGets(t *testing.T) {
 	s := elected(t, 120, 40)
 	s.Do("get first", "get second", "tick all")
-	s.M.showView(frame.KeyValuePage)
+	s.M.ShowView(frame.KeyValuePage)
 	s.M.Viewer.Focus(frame.OperationsPane)
 	s.Press("end", "enter")
 	s.Shows("get second")
 	s.Press("esc", "F")
 	s.Shows("the key second")
 	s.Press("esc")
-	s.M.showView(frame.KeyValuePage)
+	s.M.ShowView(frame.KeyValuePage)
 	askedStep := s.M.Viewer.Item(frame.OperationsPane).Step
 	s.Press("o")
 	if r := s.M.Viewer.Step(s.M.Viewer.At()).Events[0].Subject.(*view.Request); s.M.Viewer.At() != askedStep || r.Key != "second" {

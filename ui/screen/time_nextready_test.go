@@ -19,7 +19,7 @@ import (
 // withFlags returns the screen of "raftviz --seed 1".
 func withFlags(t *testing.T) *screen {
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
-	m, err := Options{Seed: 1, SeedSet: true}.Open()
+	m, err := withTools(Options{Seed: 1, SeedSet: true}).Open()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -35,7 +35,7 @@ func TestTheMessageTravelsBeforeItsReadyIsShown(t *testing.T) {
 	still.M.appearance.NoMotion = true
 	still.M.Update(screentest.Runes(")"))
 	delivery := map[string]bool{}
-	for s.M.Update(screentest.Runes(")")); s.M.transit.on(); s.M.Update(timer(s.M.transit.next)) {
+	for s.M.Update(screentest.Runes(")")); s.M.transit.on(); s.M.Update(Timer(s.M.transit.next)) {
 		if s.M.Viewer.Step(s.M.Frame().At).Kind == view.KindDeliver {
 			delivery[s.M.View()] = true
 		}
@@ -212,7 +212,7 @@ func TestTheKeyForTheNextReadyShowsTheHeartbeatsOfAnIdleLiveCluster(t *testing.T
 			t.Fatal(err)
 		}
 	}
-	m, err := Options{Role: localUser{}, Live: &Live{Session: session.Live(c.Lab())}}.model()
+	m, err := equippedModel(Options{Role: localUser{}, Live: &Live{Session: session.Live(c.Lab())}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -41,7 +41,7 @@ func (m *Model) scheduleSteps() {
 
 // untilNextStep returns how long the player shows the present step.
 func (m *Model) untilNextStep() time.Duration {
-	if m.showsFinding() {
+	if m.ShowsFinding() {
 		return cmp.Or(m.explored.stay(m), m.Player.Interval())
 	}
 	return m.mode.Stay(m)
@@ -103,10 +103,10 @@ func TogglePlay(m *Model) {
 	case m.Player.On():
 		m.Pause()
 		m.Status.Show(frame.Status{Line: m.Status.Current().Line, Note: m.T("paused")})
-		m.tell(m.Viewer.At())
+		m.Tell(m.Viewer.At())
 	case m.Viewer.ClusterRuns() && !m.Viewer.Past():
 		m.Run("pause")
-	case m.mode.Traits().realTime && !m.Viewer.Past():
+	case m.mode.Traits().RealTime && !m.Viewer.Past():
 		m.Run("resume")
 	default:
 		m.startPlaying()
@@ -117,7 +117,7 @@ func TogglePlay(m *Model) {
 // pausesPlayer lets a typed "pause" stop the player of a lab, and reports whether it has. "resume" does not start the player,
 // because a pasted script must make the steps that it makes in a file.
 func pausesPlayer(m *Model, line command.Line) bool {
-	if !m.Player.On() || m.mode.Traits().realTime || !line.Is("pause") {
+	if !m.Player.On() || m.mode.Traits().RealTime || !line.Is("pause") {
 		return false
 	}
 	m.Perform(keyaction.Play)
@@ -129,8 +129,8 @@ func (m *Model) startPlaying() {
 	m.Status.Show(frame.Status{Line: m.nextStep(1), Note: m.F("playing; %s or %s pauses", m.Keys.Of(keyaction.Play), m.Keys.Of(keyaction.Step))})
 }
 
-// pauseLab pauses the player if it works, and says so. A live cluster goes on.
-func (m *Model) pauseLab() {
+// PauseLab pauses the player if it works, and says so. A live cluster goes on.
+func (m *Model) PauseLab() {
 	if m.Player.On() {
 		TogglePlay(m)
 	}
@@ -140,35 +140,35 @@ func (m *Model) pauseLab() {
 func (m *Model) playSteps() {
 	switch {
 	case m.running != nil:
-	case m.showsFinding() && m.explored.ofProgram && m.Viewer.At() < m.explored.end:
-		m.playOn(m.explored.stride(m.Viewer.At(), m.Player.Steps()))
+	case m.ShowsFinding() && m.explored.ofProgram && m.Viewer.At() < m.explored.End:
+		m.PlayOn(m.explored.stride(m.Viewer.At(), m.Player.Steps()))
 	default:
 		m.mode.PlayNext(m)
 	}
 	m.scheduleSteps()
 }
 
-func (labMode) PlayNext(m *Model) { m.playOn(m.Player.Steps()) }
+func (labMode) PlayNext(m *Model) { m.PlayOn(m.Player.Steps()) }
 
-// playOn makes or shows some steps for the player.
-func (m *Model) playOn(steps int) {
+// PlayOn makes or shows some steps for the player.
+func (m *Model) PlayOn(steps int) {
 	before := m.Viewer.At()
 	m.Begin(m.nextStep(steps), func(out Outcome) {
 		switch {
 		case errors.Is(out.Err, cmdrunner.ErrStopped):
-			m.report(out, 0)
+			m.Report(out, 0)
 		case out.Err != nil:
-			m.report(out, 0)
+			m.Report(out, 0)
 			m.Viewer.SelectActingNode() // its step has reached a breakpoint, or has violated a property
-		case m.problemOf(out) != "" || m.readValue(out) != "":
-			m.report(out, 0)
-			m.holdResult()
+		case m.problemOf(out) != "" || m.ReadValue(out) != "":
+			m.Report(out, 0)
+			m.HoldResult()
 		case m.Player.Replays() && !m.Viewer.Past():
 			m.Pause()
 			m.Status.ShowNote(cmp.Or(m.Say(m.mode.Traits().Newest), m.F("this is the newest step; %s runs new steps", m.Keys.Of(keyaction.Play))))
-			m.tell(before)
+			m.Tell(before)
 		default:
-			m.tell(before)
+			m.Tell(before)
 		}
 	}, session.Continued)
 }

@@ -17,7 +17,7 @@ import (
 
 // NextTick goes to the end of the next tick, or of the unfinished one. A live cluster that runs only pauses.
 func NextTick(m *Model) {
-	m.inTurn(func(m *Model) {
+	m.InTurn(func(m *Model) {
 		if m.Viewer.ClusterRuns() && !m.Viewer.Past() {
 			TogglePlay(m)
 			return
@@ -27,7 +27,7 @@ func NextTick(m *Model) {
 		m.noteDeparture(byTick)
 		goToTick(m, next)
 		// A live cluster can wait for a message that TCP has lost. Then the tick never comes to rest.
-		if isStuck := m.mode.Traits().realTime && m.Viewer.At() == from && !m.Busy() && !m.Status.Current().Error; isStuck {
+		if isStuck := m.mode.Traits().RealTime && m.Viewer.At() == from && !m.Busy() && !m.Status.Current().Error; isStuck {
 			goToTick(m, next+1)
 		}
 	})
@@ -54,8 +54,8 @@ func (m *Model) endsWithLastNode(out Outcome) bool {
 
 func (m *Model) sayLastNodeStopped() string {
 	text := m.T("the last running node has stopped, so the clock stands still")
-	if id, _ := nodeToRestart(&m.Viewer); id != 0 {
-		return m.Status.Join(text, m.howToRestart())
+	if id, _ := NodeToRestart(&m.Viewer); id != 0 {
+		return m.Status.Join(text, m.HowToRestart())
 	}
 	return text
 }
@@ -151,7 +151,7 @@ func (m *Model) noteStepSize(out Outcome) {
 		m.Viewer.ShowTicks(true)
 	}
 	switch {
-	case out.isBreak() && (isInReady || leadsToReady): // the timers would hide it
+	case out.IsBreak() && (isInReady || leadsToReady): // the timers would hide it
 		m.Viewer.ShowTicks(false)
 	case out.GoesByTick() && (out.Err == nil || out.stepped):
 		m.Viewer.ShowTicks(true)
@@ -167,7 +167,7 @@ func (m *Model) uncoverWaitingReady(out Outcome) {
 	step := m.Viewer.Step(m.Viewer.At())
 	isRequest := step.Kind == view.KindRequest || step.Kind == view.KindMember
 	isSingleTick := out.Spec.Does(command.TicksNodes) && !out.TicksAll()
-	if !m.Viewer.ShowsTickBox() || m.hasLesson() || out.Made() == 0 {
+	if !m.Viewer.ShowsTickBox() || m.HasLesson() || out.Made() == 0 {
 		return
 	}
 	n := step.View.Node(step.Node)

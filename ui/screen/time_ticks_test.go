@@ -11,7 +11,6 @@ import (
 	"github.com/charmbracelet/x/exp/golden"
 
 	"raftviz/cluster/labtest"
-	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/screen/screentest"
@@ -182,7 +181,7 @@ func TestTheBoxOfATickExplainsARowAndGoesToAColumn(t *testing.T) {
 	s := openToTick(t, "run 15 settled")
 	s.Press("enter")
 	s.Shows("electionElapsed 15 ≥ randomizedElectionTimeout 15", "electionElapsed   14 → 0")
-	s.M.Keys.charset.ASCII = true
+	s.M.Keys.Charset.ASCII = true
 	s.Press("esc", "enter")
 	s.Shows("15 >= randomizedElectionTimeout 15")
 	s.Press("esc", "up", "enter")
@@ -293,23 +292,6 @@ func TestTheBoxSaysThatPendingWorkHasTheNumberOfTheTickBefore(t *testing.T) {
 	s := openToTick(t, "run 20 settled", "put x 1")
 	s.Press(".")
 	s.Shows("Tick 21 · with the rest of tick 20", "commit 4→5")
-}
-
-func TestTheHelpRelatesTheTimersToTheFlagsOfEtcd(t *testing.T) {
-	for word, want := range map[string][]string{
-		"election":           {"cluster election=10", "--election-timeout divided by --heartbeat-interval"},
-		"--election-timeout": {"cluster election=10"},
-		"heartbeat":          {"cluster heartbeat=1", "--heartbeat-interval"},
-		"heartbeat-interval": {"cluster heartbeat=1", "100 ms"},
-		"ms":                 {"100 ms in raftexample", "--heartbeat-interval"},
-	} {
-		_, paragraphs := findTerm(word)
-		for _, part := range want {
-			if got := say.English(say.Join(paragraphs, " ")); !strings.Contains(got, part) {
-				t.Errorf("help %s: %q lacks %q", word, got, part)
-			}
-		}
-	}
 }
 
 func TestTheBoxAfterAScriptOpensItsFirstReady(t *testing.T) {

@@ -104,7 +104,7 @@ func (m *Model) retrace(by stride) bool {
 	}
 	m.Viewer.NoteSeen()
 	m.Begin(fmt.Sprintf("goto %d", d.from), func(out Outcome) {
-		if m.report(out, 0); out.Err == nil {
+		if m.Report(out, 0); out.Err == nil {
 			m.restorePicture(d)
 		}
 	})
@@ -119,6 +119,6 @@ func (m *Model) restorePicture(d departure) {
 		m.Status.Show(d.status)
 		m.Status.SetCaption(d.caption)
 	} else {
-		m.tell(d.to)
+		m.Tell(d.to)
 	}
 }

@@ -94,7 +94,7 @@ func (u *keyUser) picture() string {
 func (u *keyUser) checkWayBack() {
 	keys := [][2]string{{".", ","}, {")", "("}}[u.IntN(2)]
 	if !u.M.Status.Current().Explains { // a note does not come back, and has its own height
-		u.M.tell(u.M.Viewer.At())
+		u.M.Tell(u.M.Viewer.At())
 	}
 	step, picture, caption := u.M.Viewer.At(), u.picture(), u.M.Status.Current()
 	presses := 0

@@ -108,7 +108,7 @@ func TestALateTapOnAButtonDoesNothing(t *testing.T) {
 func TestALessonHasWordsForEachScreen(t *testing.T) {
 	s := openLesson(t, 80, 24, strings.Replace(screentest.OwnLesson("step"), "A text", "Press `space`, [or `1`](raft:touch \"or tap\")[ above](raft:small)!", 1))
 	s.Shows("Press space, or 1 above!")
-	s.M.width = phoneWidth
+	s.M.Width = phoneWidth
 	s.Shows("Press space, or 1!")
 	useTouch(s.M)
 	s.Shows("Press [step], or tap!")
@@ -120,7 +120,7 @@ func TestTextsNameTheButtonsOfThePage(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, b := range keyTable() {
-		if b.button == "" || b.id == keyaction.LessonSteps || b.id == keyaction.LessonSkip || b.place == inLoop { // touchButtons supplies these
+		if b.button == "" || b.ID == keyaction.LessonSteps || b.ID == keyaction.LessonSkip || b.Place == inLoop { // touchButtons supplies these
 			continue
 		}
 		if want := fmt.Sprintf(`data-zh="%s">%s</button>`, lang.Chinese.Within("button", b.button), b.button); !strings.Contains(string(page), want) {
@@ -132,7 +132,7 @@ func TestTextsNameTheButtonsOfThePage(t *testing.T) {
 // buttonNames returns all names of buttons that a lesson can use.
 func buttonNames(m *Model) []string {
 	view := m.Within("button", "view")
-	names := []string{"[" + view + "]", "[" + m.Within("button", "actions") + "]", "[" + view + " › " + m.Keys.tapLabel(keyaction.Back) + "]"}
+	names := []string{"[" + view + "]", "[" + m.Within("button", "actions") + "]", "[" + view + " › " + m.Keys.TapLabel(keyaction.Back) + "]"}
 	for _, name := range m.Keys.buttons {
 		names = append(names, name)
 	}
@@ -179,7 +179,7 @@ func TestAPhoneShowsTheMarksOfTheCourseAndHighAnswers(t *testing.T) {
 		w := s.M.mode.Lesson()
 		for at := w.Beginning(0); at.Step < len(l.Steps); at = w.After(at) {
 			s.walkTo(at)
-			f := s.M.drawn()
+			f := s.M.Drawn()
 			for _, mark := range f.Lesson.Marks {
 				if len(f.AreasOf(mark)) == 0 {
 					t.Errorf("%s: %v is not seen:\n%s", l.File, mark, s.M.View())
@@ -222,7 +222,7 @@ func TestRandomTapsKeepTheScreenWhole(t *testing.T) {
 		s, random := open(t, phoneWidth, phoneHeight, "cluster "+settings, "campaign 1", "step 40"), rand.New(rand.NewPCG(1, uint64(i)))
 		useTouch(s.M)
 		for range labtest.Size(10, 1500) {
-			f := s.M.drawn()
+			f := s.M.Drawn()
 			if buttons := touchButtons(s.M, f); len(f.HitAreas) == 0 || random.IntN(4) == 0 {
 				s.Send(buttonPress(buttons[random.IntN(len(buttons))].Name))
 			} else {

@@ -18,8 +18,8 @@ import (
 // tapsFor returns the items that lead from a menu to a command, nil if none do.
 func tapsFor(m *Model, from Item, line string) []string {
 	from.Act(m)
-	items := m.overlay.(*Menu).Items(m)
-	m.overlay = nil
+	items := m.Overlay.(*Menu).Items(m)
+	m.Overlay = nil
 	for _, it := range items {
 		label, opens := strings.CutSuffix(it.Does, " …")
 		if c, err := command.Parse(it.Line); err == nil && c.Spec != nil && !it.Complete && c.String() == line {
@@ -47,11 +47,11 @@ func (s *screen) tapMove(line string) {
 		s.tapLoop(c.Args["STAGE..."].(view.Loop))
 		return
 	}
-	taps := tapsFor(s.M, actionsMenu(s.M), line)
+	taps := tapsFor(s.M, Item{Act: func(m *Model) { m.tools.openMenu(m, ActionsMenu) }}, line)
 	for _, f := range s.M.Viewer.View().Messages {
 		link := fmt.Sprintf("%d->%d", f.From, f.To)
 		if name, which, _ := strings.Cut(line, " "); taps == nil && (which == link || which == "all") {
-			taps = tapsFor(s.M, actionsMenu(s.M), fmt.Sprintf("%s #%d", name, f.ID))
+			taps = tapsFor(s.M, Item{Act: func(m *Model) { m.tools.openMenu(m, ActionsMenu) }}, fmt.Sprintf("%s #%d", name, f.ID))
 		}
 	}
 	if taps == nil {

@@ -58,6 +58,6 @@ func TestAViewReadsFewSteps(t *testing.T) {
 			}
 			return s.M.Viewer.Step(i)
 		}
-		scene.Draw(f, s.M.width, s.M.height)
+		scene.Draw(f, s.M.Width, s.M.Height)
 	}
 }

@@ -67,7 +67,7 @@ func TestHelpKnowsTheConfigAndTheTypesOfBothVersions(t *testing.T) {
 	}
 	s := open(t, 80, 24)
 	for _, name := range append(names, "Config", "raftpb.EntryNormal") {
-		if !newShell(s.M).explainTerm(command.Read(helpWord + name)) {
+		if !s.M.tools.take(s.M, Input{Way: ByPrompt, Lines: []command.Line{command.Read(HelpWord + name)}}) {
 			t.Errorf("help does not know %s", name)
 		}
 	}
@@ -75,8 +75,8 @@ func TestHelpKnowsTheConfigAndTheTypesOfBothVersions(t *testing.T) {
 
 func TestNewClustersRunTheUsersVersion(t *testing.T) {
 	want := map[string]view.RaftVersion{"cluster async=true": view.Raft37, "cluster raft=3.5": view.Raft35, "walk shape": view.Raft35}
-	for _, e := range examples {
-		want["examples "+e.name] = view.Raft37
+	for _, e := range Examples {
+		want["examples "+e.Name] = view.Raft37
 	}
 	for line, version := range want {
 		t.Run(line, func(t *testing.T) {

@@ -17,17 +17,17 @@ type savedSteps map[string]int
 func (s savedSteps) lacks(b session.Branch) bool { return b.Newest > max(s[b.Name], b.Fork) }
 
 // LosesWork reports whether the user loses something when the screen closes. Each way out of a screen asks it.
-func (m *Model) LosesWork() bool { return m.hasWork() || m.HasUnsavedMoves() }
+func (m *Model) LosesWork() bool { return m.HasWork() || m.HasUnsavedMoves() }
 
 // anyWork is LosesWork for the end of the program, which also closes the screens below this one.
-func (m *Model) anyWork() bool { return m.LosesWork() || m.below != nil && m.below.anyWork() }
+func (m *Model) anyWork() bool { return m.LosesWork() || m.Below != nil && m.Below.anyWork() }
 
 // DiscardWork notes that the user has agreed to lose the work on this screen.
-func (m *Model) DiscardWork() { m.markAllSaved() }
+func (m *Model) DiscardWork() { m.MarkAllSaved() }
 
-// hasWork reports whether the user has given commands outside a task, and no file has them.
-func (m *Model) hasWork() bool {
-	if m.hasLesson() {
+// HasWork reports whether the user has given commands outside a task, and no file has them.
+func (m *Model) HasWork() bool {
+	if m.HasLesson() {
 		return m.unsaved && slices.ContainsFunc(m.Viewer.State().Branches, m.lacksOwn)
 	}
 	isTemporary := m.mode.Traits().saves || m.outsideDataDir()
@@ -36,7 +36,7 @@ func (m *Model) hasWork() bool {
 
 // hasWorked reports whether a line that has just made steps is work. Watching a lesson's cluster is none.
 func (m *Model) hasWorked(line command.Line) bool {
-	if m.hasLesson() {
+	if m.HasLesson() {
 		return !m.Viewer.State().Branch.ByLesson && !isOfPlayer(line)
 	}
 	return m.mode.isWork(m.Viewer.State())
@@ -46,10 +46,10 @@ func (m *Model) hasWorked(line command.Line) bool {
 func (m *Model) lacksOwn(b session.Branch) bool { return !b.ByLesson && m.inFiles.lacks(b) }
 
 // isLost reports whether a branch is a reason for LosesWork.
-func (m *Model) isLost(b session.Branch) bool { return m.hasWork() && m.lacksOwn(b) || m.lacksMoves(b) }
+func (m *Model) isLost(b session.Branch) bool { return m.HasWork() && m.lacksOwn(b) || m.lacksMoves(b) }
 
-// markAllSaved notes that the user needs no file for the steps so far, because a script has made them.
-func (m *Model) markAllSaved() {
+// MarkAllSaved notes that the user needs no file for the steps so far, because a script has made them.
+func (m *Model) MarkAllSaved() {
 	m.unsaved, m.inFiles = false, savedSteps{}
 	for _, b := range m.Viewer.State().Branches {
 		m.inFiles[b.Name] = b.Newest
@@ -106,7 +106,7 @@ func (m *Model) MayBeHomework() bool {
 // otherUnsavedBranches names the branches with unsaved steps if the current one has none. Otherwise it returns nil.
 func (m *Model) otherUnsavedBranches() (names []string) {
 	current := m.Viewer.State().Branch
-	isCurrentSaved := m.inFiles[current.Name] >= current.Newest || m.hasLesson() && !m.isLost(current)
+	isCurrentSaved := m.inFiles[current.Name] >= current.Newest || m.HasLesson() && !m.isLost(current)
 	for _, b := range m.Viewer.State().Branches {
 		if isCurrentSaved && m.isLost(b) {
 			names = append(names, b.Name)
@@ -119,7 +119,7 @@ func (m *Model) otherUnsavedBranches() (names []string) {
 // for their solution.
 func (m *Model) beforeSave(then func(Outcome)) func(Outcome) {
 	header := m.mode.Header(m, m.Viewer.State().Branch)
-	m.engine.SetHeader(header)
+	m.Engine.SetHeader(header)
 	var warning string
 	switch {
 	case header == nil:
@@ -136,8 +136,8 @@ func (m *Model) beforeSave(then func(Outcome)) func(Outcome) {
 	}
 }
 
-// quit leaves the screen, or ends the program: see quits.
-func quit(m *Model) {
+// Quit leaves the screen, or ends the program: see quits.
+func Quit(m *Model) {
 	if m.quits() {
 		m.role.Quit(m)
 	} else {
@@ -165,7 +165,7 @@ func askToQuit(m *Model) {
 
 // AskToLeave asks before an action that loses work, and offers to save that first. does describes the action.
 func (m *Model) AskToLeave(title, does string, leave Action) {
-	m.pauseLab()
+	m.PauseLab()
 	m.AskBeforeLoss(title, func(m *Model) []Item {
 		if names := m.otherUnsavedBranches(); names != nil {
 			loss := m.F("leave: the branch %s is lost", names[0])
@@ -174,22 +174,22 @@ func (m *Model) AskToLeave(title, does string, leave Action) {
 			}
 			return []Item{
 				{Key: "y", Does: loss, Act: leave},
-				{Key: "b", Does: m.T("go to that branch, to save it too"), Line: "branch " + names[0], disabled: WhyBusy(m)},
+				{Key: "b", Does: m.T("go to that branch, to save it too"), Line: "branch " + names[0], Disabled: WhyBusy(m)},
 			}
 		}
 		if user := m.role.Rights(); user.InClass && !user.Files {
 			return []Item{{Key: "y", Does: does, Act: leave}}
 		}
-		showsWork := m.hasWork() || m.HasUnsavedMoves() && m.home == nil
+		showsWork := m.HasWork() || m.HasUnsavedMoves() && m.Home == nil
 		return []Item{
 			{Key: "y", Does: does, Act: leave},
-			{Key: "s", Does: m.T("save it as a script first"), Line: "save ", Complete: true, disabled: cmp.Or(WhyBusy(m), whyNoFiles(m), Unless(showsWork, m.T("first go back to your cluster")))},
+			{Key: "s", Does: m.T("save it as a script first"), Line: "save ", Complete: true, Disabled: cmp.Or(WhyBusy(m), WhyNoFiles(m), Unless(showsWork, m.T("first go back to your cluster")))},
 		}
 	})
 }
 
-// quitHint returns what quit does, for the bottom line.
-func (m *Model) quitHint() string {
+// QuitHint returns what quit does, for the bottom line.
+func (m *Model) QuitHint() string {
 	if m.quits() {
 		return m.Within("key", "quit")
 	}

@@ -27,7 +27,7 @@ func loseTerminal(t *testing.T) (path string, step int) {
 // startAgain begins as Run does.
 func startAgain(t *testing.T, o Options) *openProgram {
 	o.Lessons = TestLessons
-	p := &openProgram{&screen{screentest.Open(t, 80, 24, o.Probe)}}
+	p := &openProgram{&screen{screentest.Open(t, 80, 24, withTools(o).Probe)}}
 	offerRescued(p.M, o.Script)
 	return p
 }
@@ -72,7 +72,7 @@ func TestARescuedSessionIsOfferedThreeTimesAndThenStaysInTheList(t *testing.T) {
 	p.Shows(offerText)
 	p.Do("unsaved")
 	p.Press("enter")
-	if text, _ := p.M.engine.SavedBranch(""); strings.Contains(text, "raft=") || !strings.Contains(text, "put x 1") {
+	if text, _ := p.M.Engine.SavedBranch(""); strings.Contains(text, "raft=") || !strings.Contains(text, "put x 1") {
 		t.Errorf("the session is\n%s", text)
 	}
 }

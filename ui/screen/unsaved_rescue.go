@@ -22,12 +22,12 @@ import (
 
 // hasPanicked reports whether a bug has ended the program.
 func (s *Screens) hasPanicked() bool {
-	return slices.ContainsFunc(s.open, func(m *Model) bool { return m.crash.Err() != nil })
+	return slices.ContainsFunc(s.open, func(m *Model) bool { return m.Crash.Err() != nil })
 }
 
 // rescue saves the unsaved branches of each screen, and writes a line about each to out. The program must have ended.
 func (s *Screens) rescue(out io.Writer) {
-	if inPage {
+	if InPage {
 		return
 	}
 	for _, m := range s.open {
@@ -52,7 +52,7 @@ func (m *Model) rescueBranches(out io.Writer) {
 // rescue writes the branch b to a new file, and says how the user gets it back. name is its name, or "" for the current
 // branch, which a running command can have changed. If no file can be written, the result has the whole session.
 func (m *Model) rescue(name string, b session.Branch) string {
-	text, err := m.engine.SavedBranch(name)
+	text, err := m.Engine.SavedBranch(name)
 	if err != nil {
 		return m.F("this cannot be saved: %v", err)
 	}
@@ -73,7 +73,7 @@ func (m *Model) rescue(name string, b session.Branch) string {
 const (
 	// rescuedWord opens their list, and so does rescuedKey on a home screen that offers them.
 	rescuedWord = "unsaved"
-	rescuedKey  = "u"
+	RescuedKey  = "u"
 	// listedRescues limits the files that the list reads.
 	listedRescues = 30
 )
@@ -81,7 +81,7 @@ const (
 // seesRescued reports whether the rescued sessions of this machine are the user's own, and no class can see the screen.
 func seesRescued(m *Model) bool {
 	user := m.role.Rights()
-	return !inPage && user.Files && !user.InClass
+	return !InPage && user.Files && !user.InClass
 }
 
 // offerRescued lets the first screen mention the sessions that the user may not know of. scriptPath is Options.Script.
@@ -94,14 +94,14 @@ func offerRescued(m *Model, scriptPath string) {
 	}
 	switch count := rescued.Offer(); {
 	case count == 0:
-	case m.home != nil:
-		m.home.rescued = count
+	case m.Home != nil:
+		m.Home.Rescued = count
 	default:
-		m.Status.Offer(subject.Sentences(sayRescued(m, count), m.F("Type :%s for the list.", rescuedWord)))
+		m.Status.Offer(subject.Sentences(SayRescued(m, count), m.F("Type :%s for the list.", rescuedWord)))
 	}
 }
 
-func sayRescued(m *Model, count int) string {
+func SayRescued(m *Model, count int) string {
 	return m.Plural(count, "An earlier session was not saved.", "%d earlier sessions were not saved.")
 }
 
@@ -109,11 +109,11 @@ func rescuedWords(m *Model) []PromptWord {
 	if !seesRescued(m) {
 		return nil
 	}
-	return []PromptWord{{Name: rescuedWord, guessed: "rescue rescued autosave", About: "continue a session that ended without saving", Run: withoutArguments(openRescued)}}
+	return []PromptWord{{Name: rescuedWord, guessed: "rescue rescued autosave", About: "continue a session that ended without saving", Run: withoutArguments(OpenRescued)}}
 }
 
-// openRescued opens the list of the rescued sessions. Later starts no longer mention them.
-func openRescued(m *Model) {
+// OpenRescued opens the list of the rescued sessions. Later starts no longer mention them.
+func OpenRescued(m *Model) {
 	files := rescued.List()
 	if len(files) == 0 {
 		m.ShowAnswer(m.T("no earlier session is unsaved"))
@@ -122,7 +122,7 @@ func openRescued(m *Model) {
 	rescued.EndOffers(files...)
 	items := say.Each(files[:min(len(files), listedRescues)], func(f rescued.File) Item { return rescuedItem(m, f) })
 	if older := len(files) - len(items); older > 0 {
-		items = append(items, Item{Does: m.F("older sessions: %d", older), disabled: m.T("raftviz info names their folder")})
+		items = append(items, Item{Does: m.F("older sessions: %d", older), Disabled: m.T("raftviz info names their folder")})
 	}
 	m.OpenMenu(Menu{Title: m.T("unsaved sessions"), Items: func(*Model) []Item { return items }})
 }
@@ -135,11 +135,11 @@ func rescuedItem(m *Model, f rescued.File) Item {
 	commands := slices.DeleteFunc(strings.Split(text, "\n"), func(line string) bool { return line == "" || line[0] == '#' })
 	switch task := grade.ParseHeader(text).Task; {
 	case err != nil:
-		it.disabled = m.T("it cannot be read")
+		it.Disabled = m.T("it cannot be read")
 	case len(commands) == 0:
-		it.disabled = m.T("it has no commands")
+		it.Disabled = m.T("it has no commands")
 	case f.NeedsProgram():
-		it.disabled = m.T("open it with raftviz debug --script")
+		it.Disabled = m.T("open it with raftviz debug --script")
 	case !strings.Contains(text, "\n# end: "):
 		it.Line = m.T("the file is incomplete")
 	case task.Number > 0:

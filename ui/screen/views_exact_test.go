@@ -227,7 +227,7 @@ func TestRandomKeysNeverTrapTheUserInTheExactReady(t *testing.T) {
 			if err := checkScreen(s.M); err != nil {
 				t.Fatalf("%v%s: after %v: %v", size, settings, pressed, err)
 			}
-			if s.M.overlay != nil {
+			if s.M.Overlay != nil {
 				s.Press("esc")
 			}
 			if s.M.Viewer.IsInExact() && s.M.Layout().Panes[frame.FieldsPane].Empty() {

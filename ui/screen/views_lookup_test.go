@@ -127,11 +127,11 @@ func TestKeysWorkDuringALongCommand(t *testing.T) {
 func TestALookupDoesNotWaitForACommand(t *testing.T) {
 	s := openWithLeader1(t)
 	var f finding
-	s.M.engine.WithLab(s.M.Viewer.Lab(), func() { f = findFiles(s.M.engine, s.M.Viewer.Lab(), 1, 0) })
+	s.M.Engine.WithLab(s.M.Viewer.Lab(), func() { f = findFiles(s.M.Engine, s.M.Viewer.Lab(), 1, 0) })
 	if f.disk != nil || f.verdict != nil {
 		t.Errorf("the lookup has found %+v, want nothing", f)
 	}
-	if f := findFiles(s.M.engine, nil, 1, 0); f.disk != nil {
+	if f := findFiles(s.M.Engine, nil, 1, 0); f.disk != nil {
 		t.Error("the lookup has found files of a lab that the session does not have")
 	}
 }

@@ -15,25 +15,6 @@ import (
 
 // This file lets the user change the Ready loop in the code pane. Each change is a command "loop all".
 
-// loopKeys returns the keys that work while a line of the code pane is selected. They come before those of the main screen.
-func loopKeys() []binding {
-	changes := []Reason{whyNoChange, whyLoopIsFixed}
-	rows := []binding{
-		{id: keyaction.WhatBreaks, key: "!", does: "what breaks?", more: "search for a run in which this loop does harm", line: whatBreaksLine,
-			do: askWhatBreaks, why: []Reason{whyNoChange, whyNothingToSearch}, button: "what breaks?"},
-		{id: keyaction.SwitchCall, key: "x", does: "on / off", more: "switch the call off, or on again", line: "loop all …",
-			do: changeCall(switchCall), why: changes, button: "on / off"},
-		{id: keyaction.EarlierCall, key: "- shift+up", does: "earlier", more: "move the call up", line: "loop all …",
-			do: changeCall(moveCall(-1)), why: changes, button: "earlier"},
-		{id: keyaction.LaterCall, key: "+ = shift+down", does: "later", more: "move the call down", line: "loop all …",
-			do: changeCall(moveCall(1)), why: changes, button: "later"},
-	}
-	for i := range rows {
-		rows[i].place = inLoop
-	}
-	return rows
-}
-
 // loopActions are the actions of loopKeys.
 var loopActions = []keyaction.ID{keyaction.WhatBreaks, keyaction.SwitchCall, keyaction.EarlierCall, keyaction.LaterCall}
 
@@ -172,7 +153,7 @@ func (m *Model) makeRoomForLoop() bool {
 	}
 	m.Viewer.Focus(frame.SourcePane)
 	m.Viewer.Zoom(m.Viewer.Zoomed() || !hasRoom())
-	return m.Viewer.Page() != page || m.Viewer.Zoomed() != zoom || m.Viewer.PrefersCode() != showedCode && !m.hasLesson()
+	return m.Viewer.Page() != page || m.Viewer.Zoomed() != zoom || m.Viewer.PrefersCode() != showedCode && !m.HasLesson()
 }
 
 // loopChange returns a loop after a change to one of its stages, or why that is not possible.
@@ -237,14 +218,14 @@ func changeCall(change loopChange) Action {
 		if m.makeRoomForLoop() {
 			return // the user could not see what the key would change
 		}
-		m.holdRows(m.drawn(), m.Viewer.Item(frame.SourcePane))
+		m.holdRows(m.Drawn(), m.Viewer.Item(frame.SourcePane))
 		m.editor.Rows = m.loopRows(*loop)
 		changed, why := change(m, *loop, s)
 		if m.Status.Refuse(why) || changed == *loop { // a call can have passed only calls that are off
 			return
 		}
 		m.Begin("loop all "+changed.String(), func(out Outcome) {
-			m.report(out, 0)
+			m.Report(out, 0)
 			selectCall(&m.Viewer, s)
 			if out.Err == nil && !out.forked {
 				m.Status.ShowNote(m.T("all nodes have this loop from their next Ready on"))
@@ -258,7 +239,7 @@ func (m *Model) dropTarget(x, y int) view.Stage {
 	if m.draggedRow == 0 || m.draggedRow == y || !m.hasLoopKeys() {
 		return view.NoStage
 	}
-	if area := m.drawn().HitAt(x, y); area != nil && callOf(area.Item) != callOf(m.Viewer.Item(frame.SourcePane)) {
+	if area := m.Drawn().HitAt(x, y); area != nil && callOf(area.Item) != callOf(m.Viewer.Item(frame.SourcePane)) {
 		return callOf(area.Item)
 	}
 	return view.NoStage
@@ -266,7 +247,7 @@ func (m *Model) dropTarget(x, y int) view.Stage {
 
 // dropCall moves the selected call to the row of another one, at the end of a drag.
 func dropCall(m *Model, target view.Stage) {
-	if !m.Status.Refuse(m.Keys.row(keyaction.LaterCall).whyNot(m)) {
+	if !m.Status.Refuse(m.Keys.Row(keyaction.LaterCall).WhyNot(m)) {
 		changeCall(moveCallTo(target))(m)
 	}
 }
@@ -274,7 +255,7 @@ func dropCall(m *Model, target view.Stage) {
 // loopHints returns the keys with which the bottom line begins while the user changes the loop, or watches its harm.
 func (m *Model) loopHints() (hints []frame.Hint) {
 	if m.ShowsHarm() {
-		return []frame.Hint{m.hintFor(keyaction.Leave, m.Within("key", "back to the loop"))}
+		return []frame.Hint{m.Keys.HintFor(keyaction.Leave, m.Within("key", "back to the loop"))}
 	}
 	if !m.hasLoopKeys() {
 		return nil
@@ -282,7 +263,7 @@ func (m *Model) loopHints() (hints []frame.Hint) {
 	if len(m.Hints(keyaction.SwitchCall)) == 0 {
 		return m.Hints(keyaction.WhatBreaks)
 	}
-	return append(m.Hints(m.possibleChanges()...), m.hintFor(keyaction.Down, m.Within("key", "select")))
+	return append(m.Hints(m.possibleChanges()...), m.Keys.HintFor(keyaction.Down, m.Within("key", "select")))
 }
 
 // possibleChanges returns the actions of loopKeys that do something with the selected line.

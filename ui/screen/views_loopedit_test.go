@@ -213,14 +213,14 @@ func offersNoLoop(t testing.TB, m *Model, name string) {
 	if m.hasLoopKeys() || editedLoop(&m.Viewer) != nil || m.offersKey(keyaction.ChangeLoop) {
 		t.Errorf("%s offers it", name)
 	}
-	if canSearch := !m.Keys.row(keyaction.WhatBreaks).impossible(m); canSearch != (name == "program") {
+	if canSearch := !m.Keys.Row(keyaction.WhatBreaks).Impossible(m); canSearch != (name == "program") {
 		t.Errorf("%s offers the search: %v", name, canSearch)
 	}
 }
 
 type realTimeMode struct{ Mode }
 
-func (realTimeMode) Traits() Traits { return Traits{realTime: true} }
+func (realTimeMode) Traits() Traits { return Traits{RealTime: true} }
 
 func TestTheHarmPlaysFromItsFirstFaultAndEscReturnsToTheLoop(t *testing.T) {
 	s := open(t, 80, 24, "cluster", "settle", "loop all send advance", "loop all "+sendsBeforeSave)
@@ -256,7 +256,7 @@ func TestABranchWithOtherStepsStaysAlthoughTheirNumberIsTheSame(t *testing.T) {
 	s := open(t, 120, 36, "cluster", "settle", "loop all send advance")
 	s.Press("M", "!", "P")
 	s.Do("goto newest", "undo")
-	for s.M.Viewer.Newest() < s.M.explored.end {
+	for s.M.Viewer.Newest() < s.M.explored.End {
 		s.Do("note mine")
 	}
 	s.Press("esc")

@@ -55,7 +55,7 @@ func jumpInTable(m *Model, end int) {
 	row := readytable.Ends(m.Viewer.Content())[end]
 	switch {
 	case end == 1 && m.Viewer.Found() == nil:
-		m.Keys.row(keyaction.Newest).perform(m)
+		m.Keys.Row(keyaction.Newest).Perform(m)
 	case row.Kind != frame.Nothing:
 		goToRow(m, row)
 	}

@@ -32,7 +32,7 @@ func TestWithWhichLevelTheRingBegins(t *testing.T) {
 	} {
 		t.Setenv("XDG_STATE_HOME", t.TempDir())
 		c.fixed.StartsWithRing = true
-		s := &screen{screentest.Open(t, 80, 24, Options{Home: true, Lessons: TestLessons, Appearance: c.fixed}.Probe)}
+		s := &screen{screentest.Open(t, 80, 24, withTools(Options{Home: true, Lessons: TestLessons, Appearance: c.fixed}).Probe)}
 		for key := range strings.FieldsSeq(c.keys) {
 			s.Press(strings.ReplaceAll(key, "_", " "))
 		}
@@ -83,7 +83,7 @@ func TestWithoutNumbersThereIsNoCodeAt120x35(t *testing.T) {
 
 func TestAConfigurationKeepsItsOwnUseOfTheKeyForNumbers(t *testing.T) {
 	o := Options{Appearance: Appearance{StartsWithRing: true, Keys: map[string][]string{"step": {"#"}}}}
-	s := &screen{screentest.Open(t, 80, 24, o.Probe)}
+	s := &screen{screentest.Open(t, 80, 24, withTools(o).Probe)}
 	s.Press("#")
 	if s.M.Viewer.At() != 1 || s.M.Viewer.Content().Level != ringlayout.WithNumbers {
 		t.Errorf("the key has not made a step:\n%s", s.M.View())

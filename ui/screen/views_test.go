@@ -48,7 +48,7 @@ func TestViews(t *testing.T) {
 		t.Fatalf("a command of the session fails: %+v", s.M.Status.Current())
 	}
 	for _, size := range [][2]int{{80, 24}, {120, 40}, {200, 60}} {
-		s.M.width, s.M.height = size[0], size[1]
+		s.M.Width, s.M.Height = size[0], size[1]
 		for _, name := range frame.ViewNames() {
 			s.pressView(name)
 			for _, look := range looks {

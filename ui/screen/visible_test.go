@@ -49,7 +49,7 @@ func TestTheLogsNameTheirIndexesInWords(t *testing.T) {
 func TestStepByHandReturnsToAClusterThatIsStillNew(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	choose := func() {
-		for homeItems(p.M)[p.M.home.At].Does != "Step by hand" {
+		for p.M.Home.Menu.Items(p.M)[p.M.Home.Menu.At].Does != "Step by hand" {
 			p.Press("down")
 		}
 		p.Press("enter")
@@ -58,7 +58,7 @@ func TestStepByHandReturnsToAClusterThatIsStillNew(t *testing.T) {
 	first := p.M
 	for _, keys := range [][]string{{"H"}, {"H", ":examples put", "enter", "H"}, {":examples put", "enter", ":walk tour", "enter", "H"}} {
 		p.Press(keys...)
-		if choose(); p.M != first || p.M.Viewer.At() != 0 || p.M.home != nil {
+		if choose(); p.M != first || p.M.Viewer.At() != 0 || p.M.Home != nil {
 			t.Fatalf("after %q, the cluster is not shown:\n%s", keys, p.M.View())
 		}
 	}

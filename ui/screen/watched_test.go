@@ -78,14 +78,14 @@ func watching(t *testing.T) *live.Cluster {
 func TestEveryViewShowsWatchedNodes(t *testing.T) {
 	c := watching(t)
 	lab := c.Lab()
-	m := newModel(session.Live(lab), grid.Plain())
+	m := modelWithTools(session.Live(lab), grid.Plain())
 	m.mode = &liveMode{Live: &Live{About: "n2 of 3", Address: c.Address}}
 	m.Update(tea.WindowSizeMsg{Width: 120, Height: 40})
-	m.Update(func() { m.mode.(*liveMode).polled(m, m.engine.Snapshot()) })
+	m.Update(func() { m.mode.(*liveMode).polled(m, m.Engine.Snapshot()) })
 	for id := view.NodeID(1); id <= 3; id++ {
 		m.chooseNode(id)
 		for p := range frame.Pages {
-			m.showView(p)
+			m.ShowView(p)
 			for at := m.Viewer.Newest(); at >= 0; at -= m.Viewer.Newest()/labtest.Size(2, 40) + 1 {
 				m.Viewer.GoTo(at)
 				if m.View() == "" {
@@ -98,11 +98,11 @@ func TestEveryViewShowsWatchedNodes(t *testing.T) {
 
 func TestTheStatusRowSaysWhyAProcessIsNotWatched(t *testing.T) {
 	warnings := make(chan *say.Text, 1)
-	m := newModel(session.Live(watching(t).Lab()), grid.Plain())
+	m := modelWithTools(session.Live(watching(t).Lab()), grid.Plain())
 	m.mode = &liveMode{Live: &Live{Warnings: warnings}}
 	m.Update(tea.WindowSizeMsg{Width: 120, Height: 40})
 	warnings <- say.New("%s cannot be watched: %s", "URL", "why")
-	m.Update(func() { m.mode.(*liveMode).polled(m, m.engine.Snapshot()) })
+	m.Update(func() { m.mode.(*liveMode).polled(m, m.Engine.Snapshot()) })
 	if !strings.Contains(m.View(), "URL cannot be watched: why") {
 		t.Errorf("the screen does not have the warning:\n%s", m.View())
 	}

@@ -17,7 +17,7 @@ func TestTheKeysAndAScriptFindTheSameOutage(t *testing.T) {
 	keys.Enter("seeds 4 nodes=5")
 	script.Enter("seeds 4 nodes=5")
 	keys.Shows("act on the same roles")
-	got, want := keys.M.engine.Last().Output.(*session.Seeds), script.M.engine.Last().Output.(*session.Seeds)
+	got, want := keys.M.Engine.Last().Output.(*session.Seeds), script.M.Engine.Last().Output.(*session.Seeds)
 	if !reflect.DeepEqual(got.Records, want.Records) {
 		t.Errorf("the keys give\n%v\nand the script\n%v", got, want)
 	}

@@ -25,6 +25,7 @@ import (
 	"raftviz/cluster/labtest"
 	"raftviz/ui/lessons"
 	"raftviz/ui/screen"
+	"raftviz/ui/tools"
 	"raftviz/walkthrough"
 )
 
@@ -75,7 +76,7 @@ func present(dir string) error {
 	o := s.Hall.Present(lessons.Walk{
 		Lesson: course.Find("election"), Course: course, Progress: progress, Presents: walkthrough.Present(filepath.Join(dir, "notes")),
 	})
-	o.Lessons, o.StartsWithRing = lessons.Course(), true
+	o.Lessons, o.Tools, o.StartsWithRing = lessons.Course(), tools.All, true
 	err = screen.Run(ctx, o)
 	stop()
 	return errors.Join(err, <-served, goleak.Find(goleak.IgnoreTopFunction("os/signal.loop")))

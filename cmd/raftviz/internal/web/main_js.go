@@ -10,6 +10,7 @@ import (
 	"raftviz/ui/lang"
 	"raftviz/ui/lessons"
 	"raftviz/ui/screen"
+	"raftviz/ui/tools"
 )
 
 func main() {
@@ -17,7 +18,7 @@ func main() {
 	debug.SetGCPercent(400)
 	debug.SetMemoryLimit(1 << 30)
 	o := screen.Options{
-		Home: true, Lessons: lessons.Course(), Features: screen.Features{OpenFiles: reportview.Open},
+		Home: true, Lessons: lessons.Course(), Tools: tools.All, Features: screen.Features{OpenFiles: reportview.Open},
 		Appearance: screen.Appearance{Language: lang.Of(os.Args[1]), PageURL: os.Args[2], StartsWithRing: true},
 	}
 	if err := screen.RunPage(o); err != nil {

@@ -12,6 +12,7 @@ import (
 	"raftviz/ui/lessons"
 	"raftviz/ui/screen"
 	"raftviz/ui/screen/screentest"
+	"raftviz/ui/tools"
 )
 
 type driver = screentest.Driver[*screen.Model]
@@ -59,7 +60,7 @@ func TestNoKeyLeavesTheCaptionBlank(t *testing.T) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			setup, inputs := generate(seed)
 			random, way := rand.New(rand.NewPCG(seed, 12)), []string{setup}
-			d := screentest.Open(t, 80+40*int(seed%2), 24+11*int(seed%2), screen.Options{Commands: way}.Probe)
+			d := screentest.Open(t, 80+40*int(seed%2), 24+11*int(seed%2), withTools(screen.Options{Commands: way}).Probe)
 			pressAtRandom(t, d, random, 3, &way)
 			for _, input := range inputs {
 				if line, isLine := strings.CutPrefix(input, ":"); isLine {
@@ -77,7 +78,7 @@ func TestNoKeyLeavesTheCaptionBlank(t *testing.T) {
 func TestNoEntryOfTheHomeScreenLeadsToABlankCaption(t *testing.T) {
 	for i, entry := range []string{"Explore a cluster", "Step by hand", "Tick by tick"} {
 		t.Run(entry, func(t *testing.T) {
-			d := screentest.Open(t, 80, 24, screen.Options{Home: true, Lessons: lessons.Course()}.Probe)
+			d := screentest.Open(t, 80, 24, withTools(screen.Options{Home: true, Lessons: lessons.Course()}).Probe)
 			d.Click(entry)
 			for press := range 20 {
 				if !pressAndWatch(d, ")") {
@@ -106,7 +107,7 @@ func TestAClusterWithoutAStoryHasACaption(t *testing.T) {
 	} {
 		t.Run(fmt.Sprint(i), func(t *testing.T) {
 			way := labtest.Lines(c.script)
-			d := screentest.Open(t, 80, 24, screen.Options{Commands: way[:1]}.Probe)
+			d := screentest.Open(t, 80, 24, withTools(screen.Options{Commands: way[:1]}).Probe)
 			d.Enter(way[1:]...)
 			for _, key := range c.keys {
 				d.Press(strings.ReplaceAll(string(key), "\t", "tab"))
@@ -115,4 +116,9 @@ func TestAClusterWithoutAStoryHasACaption(t *testing.T) {
 			pressAtRandom(t, d, rand.New(rand.NewPCG(uint64(i), 12)), labtest.Size(12, 300), &way)
 		})
 	}
+}
+
+func withTools(o screen.Options) screen.Options {
+	o.Tools = tools.All
+	return o
 }

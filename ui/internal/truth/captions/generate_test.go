@@ -52,7 +52,7 @@ func generate(seed uint64) (setup string, inputs []string) {
 // play returns the captions of a generated run at 80×24.
 func play(t *testing.T, seed uint64) (all []shown) {
 	setup, inputs := generate(seed)
-	d := screentest.Open(t, 80, 24, screen.Options{Commands: []string{setup}}.Probe)
+	d := screentest.Open(t, 80, 24, withTools(screen.Options{Commands: []string{setup}}).Probe)
 	for _, input := range inputs {
 		if line, isLine := strings.CutPrefix(input, ":"); isLine {
 			d.Enter(line)

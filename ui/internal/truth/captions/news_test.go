@@ -71,7 +71,7 @@ func TestATickTellsItsNewsBeforeItsHeartbeats(t *testing.T) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			random := rand.New(rand.NewPCG(seed, 9))
 			way := []string{fmt.Sprintf("cluster seed=%d nodes=%d heartbeat=%d delay=%d", seed+1, 3+2*random.IntN(2), 1+random.IntN(3), seed%4)}
-			d := screentest.Open(t, 80, 24, screen.Options{Commands: way}.Probe)
+			d := screentest.Open(t, 80, 24, withTools(screen.Options{Commands: way}).Probe)
 			d.Do("until leader != 0")
 			d.Enter("run 8", "put w 0", "ready leader", "drop MsgApp") // the followers reject the next MsgApp
 			for range 12 {

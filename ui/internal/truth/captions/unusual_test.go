@@ -12,7 +12,7 @@ import (
 // lastCaption returns the caption after some inputs. A single sign is a key, and all else is a command.
 func lastCaption(t *testing.T, width int, script string) string {
 	inputs := labtest.Lines(script)
-	d := screentest.Open(t, width, 24, screen.Options{Commands: inputs[:1]}.Probe)
+	d := screentest.Open(t, width, 24, withTools(screen.Options{Commands: inputs[:1]}).Probe)
 	for _, input := range inputs[1:] {
 		if len(input) == 1 {
 			d.Press(input)

@@ -37,8 +37,8 @@ var formats = map[string]int{
 
 // contexts has the fields in the table of keys that are translated with Within, and the context that they use.
 var contexts = map[string]string{
-	"binding.does": "key", "binding.more": "key", "binding.notInLive": "key", "help.does": "key", "help.more": "key",
-	"binding.button": "button", "binding.gesture": "button",
+	"Binding.Does": "key", "Binding.more": "key", "Binding.notInLive": "key", "KeyTexts.Does": "key", "KeyTexts.More": "key",
+	"Binding.button": "button", "Binding.gesture": "button",
 }
 
 // fields has the fields that are texts of the catalogue, by the name of their struct: all fields of type

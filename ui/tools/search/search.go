@@ -1,0 +1,157 @@
+// Package search asks for other runs of a cluster, and offers what was found: the harm of a loop, the way to a condition,
+// other settings and other seeds. It owns the dialogs for these, and calls package screen, which plays a found run.
+package search
+
+import (
+	"fmt"
+	"slices"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/cluster/session"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/views/tickbox"
+	"raftviz/ui/screen"
+	"raftviz/ui/screen/keyaction"
+)
+
+// Tool is the search of a screen.
+type Tool struct{ screen.NoHooks }
+
+// Equip binds the keys "what breaks?" and "settings".
+func (Tool) Equip(m *screen.Model, _ screen.Options) error {
+	m.Keys.Bind(keyaction.WhatBreaks, askWhatBreaks)
+	m.Keys.Bind(keyaction.FreshCluster, openWhatIf)
+	return nil
+}
+
+// Takes opens the settings for a typed line that names one.
+func (Tool) Takes(m *screen.Model, in screen.Input) bool {
+	return in.Way == screen.ByPromptAlone && opensSettings(m, in.Lines[0])
+}
+
+// Reported adds to the dialog of "can", "rerun" or "seeds" the charts, or the key that shows the run.
+func (Tool) Reported(m *screen.Model, out screen.Outcome, p *screen.Pager) {
+	switch output := out.Output.(type) {
+	case *session.Way:
+		m.Pause() // the script begins at the shown step
+		m.Overlay = &wayPager{p, output}
+	case *session.Rerun:
+		m.Pause()
+		addCharts(m, p, tickbox.Compare(output.Runs[:]...))
+	case *session.Seeds:
+		m.Pause() // further steps would be a part of the opened run
+		m.Overlay = &seedsPager{p, output.OpenWorst}
+	}
+}
+
+func askWhatBreaks(m *screen.Model) {
+	if m.Viewer.RunsProgram() {
+		m.Run(screen.WhatBreaksLine)
+		return
+	}
+	from := screen.PlaceOfQuestion(m)
+	m.Begin(screen.WhatBreaksLine, func(out screen.Outcome) {
+		answer, _ := out.Output.(session.Explored)
+		switch {
+		case out.Err != nil:
+			m.Fail(out, 0)
+		case answer.Harm != nil:
+			m.PlayStory(answer, from)
+		case answer.IsPutOff:
+			showAnswer(m, m.T("Nothing found that this task asks for. The loop has another mistake, which comes later."))
+		case answer.Breach != nil:
+			showAnswer(m, m.AfterMistake(answer, breachText(m, answer)))
+		default:
+			showAnswer(m, m.F("Nothing found: %d runs with random faults had no harm, and no breach of the Ready contract. This is no proof.", answer.Runs))
+		}
+	})
+}
+
+// breachText tells a breach without a harm.
+func breachText(m *screen.Model, answer session.Explored) string {
+	text := m.F("No harm was found in %d runs, but %s.", answer.Runs, answer.Breach)
+	if answer.Mistake.Early == view.Advance {
+		return m.F("%s After node.Advance, raft runs beside the other calls. The lab cannot make a race within a call.", text)
+	}
+	return text
+}
+
+// showAnswer shows a text as the result of the search.
+func showAnswer(m *screen.Model, text string) {
+	m.Status.ShowNote(text)
+	if m.CutsStatus() {
+		m.OpenText(m.Within("key", "what breaks?"), text)
+	}
+}
+
+// wayPager shows the script that the command "can" has found. The key that plays a cluster plays the script.
+type wayPager struct {
+	*screen.Pager
+	way *session.Way
+}
+
+func (p *wayPager) Press(m *screen.Model, k tea.KeyMsg) {
+	if p.Searching() || m.Keys.ActionIn(screen.OnMain, k) != keyaction.Play {
+		p.Pager.Press(m, k)
+		return
+	}
+	m.Overlay = nil
+	if !m.Status.Refuse(screen.WhyBusy(m)) {
+		p.play(m, slices.Concat([]string{fmt.Sprintf("goto %d", p.way.From), "fork"}, p.way.Script))
+	}
+}
+
+func (p *wayPager) Show(m *screen.Model, f *frame.Frame) {
+	if p.Pager.Show(m, f); p.Searching() {
+		return
+	}
+	play := m.Keys.HintFor(keyaction.Play, m.Within("key", "play it on a branch"))
+	f.Dialog.Keys = slices.Insert(f.Dialog.Keys, 0, play)
+}
+
+// play runs the lines, and then shows their steps one by one.
+func (p *wayPager) play(m *screen.Model, lines []string) {
+	m.RunThrough(lines, func() {
+		m.PlayRun(&screen.FoundRun{
+			Lab: m.Viewer.Lab(), Begin: p.way.From, End: m.Viewer.At(),
+			Opening: m.T("The script plays on a new branch."), Result: m.F("Now %s holds", p.way.Condition),
+		})
+	})
+}
+
+// addCharts puts charts below the text of a pager. It draws them once for each width.
+func addCharts(m *screen.Model, p *screen.Pager, charts *tickbox.Comparison) {
+	var lines []frame.Line
+	text, drawnWidth := p.Lines, 0
+	p.Text, p.Lines = "", func(width int) []frame.Line {
+		if width != drawnWidth {
+			lines, drawnWidth = slices.Concat(text(width), []frame.Line{nil}, charts.Lines(m.Language, width)), width
+		}
+		return lines
+	}
+}
+
+// seedsPager shows the totals of many seeds. enter runs the command that opens the worst one.
+type seedsPager struct {
+	*screen.Pager
+	openWorst string
+}
+
+func (p *seedsPager) Press(m *screen.Model, k tea.KeyMsg) {
+	if p.Searching() || m.Keys.ActionIn(screen.OnMain, k) != keyaction.Inspect {
+		p.Pager.Press(m, k)
+		return
+	}
+	m.Overlay = nil
+	m.Run(p.openWorst)
+}
+
+func (p *seedsPager) Show(m *screen.Model, f *frame.Frame) {
+	if p.Pager.Show(m, f); p.Searching() {
+		return
+	}
+	open := m.Keys.HintFor(keyaction.Inspect, m.Within("key", "open the worst run"))
+	f.Dialog.Keys = slices.Insert(f.Dialog.Keys, 0, open)
+}
