@@ -97,9 +97,9 @@ func (o *opening) open(ctx context.Context, paths []string) (err error) {
 	case o.repair.lab:
 		return o.tryRepair(ctx, e)
 	case onScreen:
-		return runScreen(ctx, screen.Options{Appearance: o.Appearance, Recording: screen.NewRecording(reportview.Of(e))})
+		return runScreen(ctx, screen.Options{Appearance: o.Appearance, Recording: reportview.Of(e)})
 	case o.picture != "":
-		p := picture{look: o.look, size: o.size, out: o.picture, Picture: pictures.Picture{Recording: screen.NewRecording(reportview.Of(e))}}
+		p := picture{look: o.look, size: o.size, out: o.picture, Picture: pictures.Picture{Recording: reportview.Of(e)}}
 		p.inputs = paths
 		for _, f := range e.Files { // also those in folders
 			p.inputs = append(p.inputs, f.Path)

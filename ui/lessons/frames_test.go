@@ -83,7 +83,7 @@ func TestEachPageOfTheCourseHasWholeFrames(t *testing.T) {
 
 func TestFramesAreClosedAndNothingCoversANode(t *testing.T) {
 	visitRandomSteps(t, func(f *frame.Frame, w, h int, _ bool) {
-		screen := scene.Draw(f, w, h).Render(grid.Plain())
+		screen := drawInto(f, w, h).Render(grid.Plain())
 		checkFrames(t, screen, scene.DrawnLayout(f, w, h), f.HitAreas)
 	})
 }
@@ -98,7 +98,14 @@ func TestAStepMovesNoPanel(t *testing.T) {
 			first = l.Panels()
 		}
 		if now := l.Panels(); !slices.Equal(now, first) && !slices.Contains(growing, f.Page) {
-			t.Fatalf("the panels of the view %v move from %v to %v:\n%s", f.Page, first, now, scene.Draw(f, w, h).Render(grid.Plain()))
+			t.Fatalf("the panels of the view %v move from %v to %v:\n%s", f.Page, first, now, drawInto(f, w, h).Render(grid.Plain()))
 		}
 	})
+}
+
+// drawInto draws a frame, and gives it the result, as the screen does before a key.
+func drawInto(f *frame.Frame, w, h int) *grid.Grid {
+	p := scene.Draw(f, w, h)
+	f.Drawing = p.Drawing
+	return p.Grid
 }

@@ -14,7 +14,6 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/scene"
 	"raftviz/ui/lang"
 	"raftviz/ui/lessons/lessonstate"
 	"raftviz/ui/screen"
@@ -435,7 +434,7 @@ func TestALessonInChineseHasNoEnglishAroundIt(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {120, 40}} {
 		s := openWalk(t, size[0], size[1], Walk{Lesson: l, Progress: p, Again: true})
 		for range 9 {
-			g := scene.Draw(s.M.Frame(), size[0], size[1])
+			g := drawInto(s.M.Frame(), size[0], size[1])
 			g.Canvas().Sub(s.M.Layout().Panes[frame.SourcePane]).Clear() // code is in English
 			frametest.OnlyTerms(t, g.Render(grid.Plain()), "leader", "messages", "cluster", "nodes", "seed", "backspace", "entry", "match", "next", "probe", "quorum")
 			s.Press(" ")

@@ -116,7 +116,7 @@ func checkRingBesideVotes(t *testing.T, f *frame.Frame, name string) {
 	for _, l.Presented = range []bool{true, false} {
 		if l.Step.Question.Several {
 			l.ShowsVotes = true
-			shown := scene.Draw(f, frame.FullWidth, frame.FullHeight).Render(grid.Plain())
+			shown := drawInto(f, frame.FullWidth, frame.FullHeight).Render(grid.Plain())
 			if boxes := strings.Count(shown, "[ ]") + strings.Count(shown, "[x]"); boxes != options {
 				t.Errorf("%s has %d boxes beside the votes; presented: %t\n%s", name, boxes, l.Presented, shown)
 			}

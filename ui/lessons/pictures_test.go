@@ -93,7 +93,7 @@ func (s *lessonScreen) checkStep(i int) {
 func (s *lessonScreen) checkSubjectIsDrawn() {
 	s.T.Helper()
 	f, l := s.M.Frame(), s.M.Layout()
-	picture := scene.Draw(f, l.Screen.W, l.Screen.H).Rows(l.Lesson.Bottom(), l.Keys.Y).Render(grid.Plain())
+	picture := drawInto(f, l.Screen.W, l.Screen.H).Rows(l.Lesson.Bottom(), l.Keys.Y).Render(grid.Plain())
 	for _, m := range f.Lesson.Marks {
 		if len(f.AreasOf(m)) == 0 {
 			s.failf("%v is not visible", m)
@@ -139,7 +139,7 @@ var cutOff = regexp.MustCompile(`([a-z]+[,;:]? ){3}[a-z]*…|\p{Han}{3}[^ ]*…|
 func (s *lessonScreen) checkNothingIsCutOff() {
 	s.T.Helper()
 	f := s.M.Frame()
-	picture := scene.Draw(f, frame.FullWidth, frame.FullHeight).Render(grid.Plain())
+	picture := drawInto(f, frame.FullWidth, frame.FullHeight).Render(grid.Plain())
 	if cut := cutOff.FindString(picture); cut != "" {
 		s.failf("%q is cut off", cut)
 	}
@@ -192,7 +192,7 @@ func (s *lessonScreen) checkNamedEntriesAreShown(step *walkthrough.Step) {
 func (s *lessonScreen) checkNothingPointsAtTheAnswer() {
 	f := s.M.Frame()
 	f.Lesson.Marks = nil
-	g := scene.Draw(f, frame.FullWidth, frame.FullHeight)
+	g := drawInto(f, frame.FullWidth, frame.FullHeight)
 	picture := g.Canvas().Sub(s.M.Layout().Panes[frame.NodesPane])
 	plan, _ := ringlayout.Fit(s.M.Layout().Ring)
 	for _, box := range plan.Boxes {

@@ -13,7 +13,6 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/scene"
 	"raftviz/ui/lang"
 	"raftviz/ui/lessons/lessonview"
 	"raftviz/ui/paint"
@@ -201,7 +200,7 @@ var uncommittedEntry = regexp.MustCompile(`\[ ?\d[^\]]*\]|▕[^▏]*▏`)
 
 // findFilledEntry returns the first such entry of a picture that has a background, "" for none.
 func findFilledEntry(s *lessonScreen) string {
-	c := scene.Draw(s.M.Frame(), frame.FullWidth, frame.FullHeight).Canvas()
+	c := drawInto(s.M.Frame(), frame.FullWidth, frame.FullHeight).Canvas()
 	for y := s.M.Layout().Lesson.Bottom(); y < c.H(); y++ {
 		var row string
 		var styles []grid.Style // one for each byte

@@ -27,7 +27,7 @@ const (
 // Record writes a recording of the screen while the script runs, as asciicast v2. For each
 // command it has frames of the steps, and a last frame that stays for the time pace.
 func (p Picture) Record(to io.Writer, pace time.Duration) error {
-	r := &recording{to: json.NewEncoder(to), palette: grid.NewPalette(p.look(), termenv.TrueColor)}
+	r := &castWriter{to: json.NewEncoder(to), palette: grid.NewPalette(p.look(), termenv.TrueColor)}
 	err := p.film(pace, r.frame, func(script string) {
 		r.write(map[string]any{"version": 2, "width": p.Width, "height": p.Height, "title": "raftviz: " + script})
 	})
@@ -96,9 +96,9 @@ func (p Picture) film(pace time.Duration, add func(*grid.Grid, time.Duration), b
 	return h.SelectNode(p.Node)
 }
 
-// recording writes an asciicast. It has no date and no name of a machine, so that the same script
+// castWriter writes an asciicast. It has no date and no name of a machine, so that the same script
 // gives the same recording.
-type recording struct {
+type castWriter struct {
 	to      *json.Encoder
 	palette *grid.Palette
 	// now is the time of the next frame. shown has the lines of the last one, nil before the
@@ -110,7 +110,7 @@ type recording struct {
 
 // frame adds a frame that stays for the given time. It writes only the lines that differ from the
 // last frame.
-func (r *recording) frame(g *grid.Grid, shownFor time.Duration) {
+func (r *castWriter) frame(g *grid.Grid, shownFor time.Duration) {
 	lines := strings.Split(g.Render(r.palette), "\n")
 	var b strings.Builder
 	if r.shown == nil {
@@ -126,10 +126,10 @@ func (r *recording) frame(g *grid.Grid, shownFor time.Duration) {
 	r.now += shownFor
 }
 
-func (r *recording) output(text string) { r.write([]any{r.now.Seconds(), "o", text}) }
+func (r *castWriter) output(text string) { r.write([]any{r.now.Seconds(), "o", text}) }
 
 // write adds a line of JSON, unless there was an error before.
-func (r *recording) write(v any) {
+func (r *castWriter) write(v any) {
 	if r.err == nil {
 		r.err = r.to.Encode(v)
 	}

@@ -37,7 +37,7 @@ func openLesson(t *testing.T, text string) *screentest.Driver[*screen.Model] {
 // highlighted returns the highlighted words of a screen. An entry counts if its edges are highlighted.
 func highlighted(m *screen.Model) string {
 	all := m.Layout().Screen
-	g := scene.Draw(m.Frame(), all.W, all.H)
+	g := drawInto(m.Frame(), all.W, all.H)
 	for y := range all.H {
 		isInMarkedEntry := false
 		for x := range all.W {
@@ -110,7 +110,7 @@ func TestAMarkChangesNoCellOutsideItsItemAndItsWords(t *testing.T) {
 	const look = "view=ready node=1 show=loop"
 	styles := func(s *screentest.Driver[*screen.Model]) (all []grid.Style) {
 		s.Press(" ")
-		for _, style := range scene.Draw(s.M.Frame(), 80, 24).Canvas().Cells {
+		for _, style := range drawInto(s.M.Frame(), 80, 24).Canvas().Cells {
 			all = append(all, style)
 		}
 		return all
@@ -241,4 +241,11 @@ func TestAWrongFilterIsRefused(t *testing.T) {
 			t.Errorf("%s is accepted", mark)
 		}
 	}
+}
+
+// drawInto draws a frame, and gives it the result, as the screen does before a key.
+func drawInto(f *frame.Frame, w, h int) *grid.Grid {
+	p := scene.Draw(f, w, h)
+	f.Drawing = p.Drawing
+	return p.Grid
 }

@@ -19,7 +19,6 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/script"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/scene"
 	"raftviz/ui/screen"
 	"raftviz/ui/screen/screentest"
 )
@@ -57,7 +56,7 @@ func screenshot(t *testing.T, p Picture, at int, file string) string {
 func TestAScreenshotEqualsTheScreen(t *testing.T) {
 	s := open(t, putScript)
 	got := screenshot(t, pictureOf(t, putScript...), Newest, "a.txt")
-	if want := plainText(scene.Draw(s.M.Frame(), 120, 40)); got != want {
+	if want := plainText(drawInto(s.M.Frame(), 120, 40)); got != want {
 		t.Errorf("the screenshot is\n%s\nwant the screen\n%s", got, want)
 	}
 }

@@ -181,7 +181,7 @@ func bottomLine(m *Model) string {
 // dialogText returns the part of the screen that the overlay covers.
 func dialogText(m *Model) string {
 	f := m.Frame()
-	lines := strings.Split(scene.Draw(f, m.Width, m.Height).Render(grid.Plain()), "\n")
+	lines := strings.Split(drawInto(f, m.Width, m.Height).Render(grid.Plain()), "\n")
 	var b strings.Builder
 	for _, a := range f.HitAreas {
 		if a.Item.Kind == frame.Above {
@@ -203,7 +203,7 @@ func TestScreensAreInChinese(t *testing.T) {
 			s.Press(fmt.Sprint(int(p) + 1))
 			t.Run(fmt.Sprintf("%v/%dx%d", p, size[0], size[1]), func(t *testing.T) {
 				f := s.M.Frame()
-				g := scene.Draw(f, size[0], size[1])
+				g := drawInto(f, size[0], size[1])
 				at := scene.Layout(f, size[0], size[1])
 				g.Canvas().Sub(at.Panes[frame.SourcePane]).Clear()
 				frametest.OnlyTerms(t, g.Render(grid.Plain()), words...)
@@ -222,4 +222,11 @@ func TestAWrongFilterIsExplainedInChinese(t *testing.T) {
 	s := openInChinese(t, 120, 40)
 	s.Press("/", "term:x")
 	s.Shows("任期是一个数字")
+}
+
+// drawInto draws a frame, and gives it the result, as the screen does before a key.
+func drawInto(f *frame.Frame, w, h int) *grid.Grid {
+	p := scene.Draw(f, w, h)
+	f.Drawing = p.Drawing
+	return p.Grid
 }

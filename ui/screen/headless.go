@@ -30,7 +30,7 @@ func NewHeadless(o Options, width, height int) (Headless, error) {
 	m := newModel(on, grid.Plain(), o.Commands...)
 	m.SwitchTo(cmp.Or[Mode](o.Mode, &narrator{}))
 	if o.Recording != nil {
-		m = o.Recording.model(grid.Plain())
+		m = modelOfRecording(o.Recording)
 	}
 	if err := m.tools.equip(m, Options{Tools: o.Tools}); err != nil {
 		return Headless{}, err

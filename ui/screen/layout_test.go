@@ -145,3 +145,19 @@ func TestTheCaptionsOfTheExamplesAreWholeAt80x24(t *testing.T) {
 		}
 	}
 }
+
+func TestDrawingLeavesTheFrameUnchanged(t *testing.T) {
+	s := elected(t, 120, 40)
+	s.Do("put x 1")
+	for _, key := range []string{"1", "2", "3", "4", "5", "6", "7", "8", "9", "?", ":"} {
+		s.Press(key)
+		f := s.M.Frame()
+		text := func() string {
+			return fmt.Sprintf("%+v", []any{f.Drawing, f.Selection, f.Presentation, f.Chrome, f.Dialog, f.Prompt})
+		}
+		before := text()
+		if p := scene.Draw(f, 120, 40); len(p.HitAreas) == 0 || text() != before {
+			t.Errorf("after %s, drawing returns %d hit areas, and changes\n%s\nto\n%s", key, len(p.HitAreas), before, text())
+		}
+	}
+}

@@ -39,11 +39,8 @@ func openFiles(m *Model, args []string) {
 			if m.features.OpenFiles == nil {
 				return Options{}, say.Errorf("this screen cannot read the files of a real cluster")
 			}
-			report, err := m.features.OpenFiles(ctx, paths)
-			if err != nil {
-				return Options{}, err
-			}
-			return Options{Recording: NewRecording(report)}, nil
+			opened, err := m.features.OpenFiles(ctx, paths)
+			return Options{Recording: opened}, err
 		})
 	case len(paths) > 1:
 		m.Status.ShowError(m.F("open: %d scripts or lessons are given; open one at a time", len(paths)))

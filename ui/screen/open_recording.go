@@ -7,44 +7,17 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"raftviz/cluster/say"
-	"raftviz/cluster/session"
-	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/link"
 	"raftviz/ui/screen/keyaction"
+	"raftviz/ui/screen/recording"
 )
-
-// Recording is the recording of a real cluster, as the screen needs it. Nobody can change its steps.
-type Recording struct {
-	session *session.Session
-	report  *frame.Report
-	// files has the content of the disk view for the members that it has shown already.
-	files map[view.NodeID]*frame.Disk
-}
-
-// NewRecording returns the recording that a report is about.
-func NewRecording(report *frame.Report) *Recording {
-	return &Recording{session: session.Recorded(report.Recording), report: report, files: map[view.NodeID]*frame.Disk{}}
-}
-
-// filesOf returns the content of the disk view for a member. newest is the number of the last step.
-func (r *Recording) filesOf(id view.NodeID, newest int) *frame.Disk {
-	if r.files[id] == nil {
-		d := &frame.Disk{Node: id, Step: newest, Listing: r.report.Listing(id)}
-		if d.Listing == nil {
-			d.Err = say.Errorf("the data directory of this member was not opened")
-		}
-		r.files[id] = d
-	}
-	return r.files[id]
-}
 
 // recordedMode shows the recording of a screen.
 type recordedMode struct {
 	labMode
-	*Recording
+	*recording.Recording
 }
 
 func (recordedMode) Traits() Traits {
@@ -54,12 +27,12 @@ func (recordedMode) Traits() Traits {
 
 func (r recordedMode) Update(m *Model, _ tea.Msg) {
 	if m.Viewer.Page() == frame.DiskPage {
-		m.lookups.finding = finding{lab: m.Viewer.Lab(), disk: r.filesOf(m.Viewer.Selected(), m.Viewer.Newest())}
+		m.lookups.finding = finding{lab: m.Viewer.Lab(), disk: r.FilesOf(m.Viewer.Selected(), m.Viewer.Newest())}
 	}
 }
 
 func (r recordedMode) Show(m *Model, f *frame.Frame) {
-	f.Title, f.About, f.Report = m.T("recording"), "", r.report
+	f.Title, f.About, f.Report = m.T("recording"), "", r.Report
 }
 
 func (recordedMode) Place(m *Model) (string, link.Link) { return m.T("your own cluster"), link.Link{} }
@@ -74,16 +47,16 @@ func (recordedMode) WhyFixed(m *Model) string {
 }
 
 func (r recordedMode) Close() error {
-	if r.report.Remove == nil {
+	if r.Remove == nil {
 		return nil
 	}
-	return r.report.Remove()
+	return r.Remove()
 }
 
 // tryRepair opens the screen of a lab that starts from copies of the data directories.
 func tryRepair(m *Model) {
 	m.Prepare(m.T("lab"), func(context.Context) (Options, error) {
-		on, err := m.Viewer.Report().Lab()
+		on, err := m.recording.Lab()
 		return Options{Session: on}, err
 	})
 }
@@ -99,15 +72,16 @@ func whyNoRepair(m *Model) string {
 	return ""
 }
 
-// model returns the screen for the recording. It begins with the step of the first incident in the report.
-func (r *Recording) model(palette *grid.Palette) *Model {
+// modelOfRecording returns the screen for a recording. It begins with the step of the first incident in the report.
+func modelOfRecording(r *recording.Recording) *Model {
 	first := ""
-	if len(r.report.Steps) > 0 {
-		first = fmt.Sprintf("goto %d", r.report.Steps[0])
+	if len(r.Report.Steps) > 0 {
+		first = fmt.Sprintf("goto %d", r.Report.Steps[0])
 	}
-	m := newModel(r.session, palette, first)
+	m := newModel(r.Session, grid.Plain(), first)
 	m.mode, m.Keys.hidden = recordedMode{Recording: r}, keyaction.View(frame.InsidePage)
-	m.Viewer.ShowReport(r.report)
+	m.recording = r
+	m.Viewer.ShowReport(r.Report)
 	return m
 }
 
@@ -160,7 +134,7 @@ func whyNoReport(m *Model) string {
 func (r recordedMode) Start(m *Model, lines []string) {
 	m.Begin(lines[0], func(Outcome) {
 		m.Status.Clear()
-		if len(r.report.Steps) > 0 {
+		if len(r.Report.Steps) > 0 {
 			m.Status.SetNote(m.F("%s shows the incident step by step, %s shows the report again", m.Keys.Of(keyaction.Inspect), m.Keys.Of(keyaction.View(frame.ReportPage))))
 		}
 	})

@@ -17,15 +17,15 @@ import (
 	"raftviz/internal/open/reportview"
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
-	"raftviz/ui/grid"
 	"raftviz/ui/screen/keyaction"
+	"raftviz/ui/screen/recording"
 )
 
 // incidents is the folder with the files of real clusters.
 const incidents = "../../internal/open/testdata/incidents"
 
 // readIncident returns the recording of an incident. paths are below its folder.
-func readIncident(paths ...string) (*Recording, error) {
+func readIncident(paths ...string) (*recording.Recording, error) {
 	for i := range paths {
 		paths[i] = filepath.Join(incidents, paths[i])
 	}
@@ -36,7 +36,7 @@ func readIncident(paths ...string) (*Recording, error) {
 	for _, f := range e.Files {
 		f.Path = filepath.Base(f.Path) // golden files have no folders
 	}
-	return NewRecording(reportview.Of(e)), nil
+	return reportview.Of(e), nil
 }
 
 // openIncident returns a screen that shows the recording of an incident.
@@ -46,7 +46,7 @@ func openIncident(t *testing.T, w, h int, paths ...string) *screen {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := drive(t, r.model(grid.Plain()))
+	s := drive(t, modelOfRecording(r))
 	s.M.Language = frametest.Language
 	t.Cleanup(func() { _ = s.M.Engine.Close() })
 	s.Send(tea.WindowSizeMsg{Width: w, Height: h})

@@ -30,6 +30,9 @@ func (a alone) Update(msg tea.Msg) (tea.Model, tea.Cmd) { return a.Top().Update(
 // drive returns a screen whose updates wait for the end of every command.
 func drive(t testing.TB, m *Model) *screen {
 	m.Lessons = TestLessons
+	if m.tools == nil {
+		succeed(t, m.tools.equip(m, withTools(Options{})))
+	}
 	return &screen{screentest.New[*Model](t, alone{probeOf(m)})}
 }
 

@@ -8,7 +8,6 @@ import (
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/scene"
 )
 
 // Steps share the parts of the view that they do not change. A complete view for each step would
@@ -58,6 +57,6 @@ func TestAViewReadsFewSteps(t *testing.T) {
 			}
 			return s.M.Viewer.Step(i)
 		}
-		scene.Draw(f, s.M.Width, s.M.Height)
+		drawInto(f, s.M.Width, s.M.Height)
 	}
 }

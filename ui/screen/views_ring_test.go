@@ -11,7 +11,6 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/ringlayout"
-	"raftviz/ui/internal/scene"
 	"raftviz/ui/screen/screentest"
 )
 
@@ -110,7 +109,7 @@ func TestALongCaptionCoversNeitherANodeNorTheTitleOfTheReady(t *testing.T) {
 	for _, explains := range []bool{false, true} {
 		f := s.M.Frame()
 		f.Status, f.NeedsWholeCaption = frame.Status{Note: strings.Repeat("A long text. ", 15) + "Its end.", Explains: explains}, true
-		text := scene.Draw(f, 80, 24).Render(grid.Plain())
+		text := drawInto(f, 80, 24).Render(grid.Plain())
 		if strings.Count(text, "╰─ term 2") != 2 || !regexp.MustCompile(`Its end. *│\n├── Ready #`).MatchString(text) || !strings.Contains(text, "   Snapshot ") {
 			t.Errorf("something is covered:\n%s", text)
 		}

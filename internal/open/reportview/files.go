@@ -15,27 +15,28 @@ import (
 	"raftviz/internal/open/load"
 	"raftviz/internal/open/logs"
 	"raftviz/internal/open/replay"
-	"raftviz/ui/frame"
+	"raftviz/ui/screen/recording"
 )
 
 // files implements frame.Files.
 type files struct{ *diagnose.Report }
 
-// Of returns the report for the evidence of a cluster, which must have at least one member.
-func Of(e *evidence.Evidence) *frame.Report {
-	recording := replay.Of(e)
-	return files{diagnose.Of(e).Folded()}.reportOn(recording)
+// Of returns the recording and the report for the evidence of a cluster, which must have at least one member.
+func Of(e *evidence.Evidence) *recording.Recording {
+	steps := replay.Of(e)
+	r := files{diagnose.Of(e).Folded()}
+	return recording.New(steps, r.reportOn(steps), r.Lab)
 }
 
 // Open reads the log files and data directories of a real cluster, or the recordings of a program.
-func Open(ctx context.Context, paths []string) (*frame.Report, error) {
+func Open(ctx context.Context, paths []string) (*recording.Recording, error) {
 	e, err := load.Open(ctx, paths, load.Options{})
 	if err != nil {
 		return nil, err
 	}
-	report := Of(e)
-	report.Remove = func() error { return load.Close(e) }
-	return report, nil
+	opened := Of(e)
+	opened.Remove = func() error { return load.Close(e) }
+	return opened, nil
 }
 
 // HasData reports whether a data directory was opened.

@@ -12,7 +12,7 @@ import (
 // reportOn returns a report with the step of a recording at which each incident began.
 func (r files) reportOn(recording *cluster.Recording) *frame.Report {
 	step, newest := recording.Step, recording.Len()-1
-	out := &frame.Report{Files: r, Recording: recording, Steps: make([]int, len(r.Incidents)), Unknown: ^view.Facts(0)}
+	out := &frame.Report{Files: r, Steps: make([]int, len(r.Incidents)), Unknown: ^view.Facts(0)}
 	for _, n := range step(newest).Nodes {
 		out.Unknown &= n.Unknown
 	}

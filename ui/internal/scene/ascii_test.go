@@ -30,7 +30,7 @@ func TestViewsAreASCII(t *testing.T) {
 				func(f *frame.Frame) { f.At, f.Branch = f.At/2, "branch-1" },
 			} {
 				change(f)
-				checkASCII(t, fmt.Sprintf("%v, %v, change %d", page, size, i), Draw(f, size[0], size[1]))
+				checkASCII(t, fmt.Sprintf("%v, %v, change %d", page, size, i), drawInto(f, size[0], size[1]))
 			}
 			f.At, f.Branch = f.Newest, ""
 		}
@@ -41,12 +41,12 @@ func TestDialogsAreASCII(t *testing.T) {
 	f := sampleFrame(3)
 	f.Status = frame.Status{Line: "put x 1", Note: "refused", Error: true}
 	f.Prompt = &frame.Prompt{Chosen: 0, Choices: make([]frame.Choice, 20), Hint: "put KEY VALUE"}
-	checkASCII(t, "prompt", Draw(f, 80, 24))
+	checkASCII(t, "prompt", drawInto(f, 80, 24))
 	f.Prompt = nil
 	f.Dialog = &frame.Dialog{Title: "put", Lines: make([]frame.Line, 90), Menu: []frame.MenuItem{{Key: "a", Does: "b"}}}
 	f.Playing, f.Speed = true, "0.25×"
-	checkASCII(t, "dialog", Draw(f, 120, 40))
-	checkASCII(t, "too small", Draw(f, 20, 10))
+	checkASCII(t, "dialog", drawInto(f, 120, 40))
+	checkASCII(t, "too small", drawInto(f, 20, 10))
 }
 
 // checkASCII fails for each symbol that has no ASCII character of its own. Such a symbol stays as it is,
@@ -72,4 +72,11 @@ func checkASCII(t *testing.T, screen string, g *grid.Grid) {
 	if len(missing) > 0 {
 		t.Errorf("%s: these symbols have no ASCII character:%s", screen, &list)
 	}
+}
+
+// drawInto draws a frame, and gives it the result, as the screen does before a key.
+func drawInto(f *frame.Frame, w, h int) *grid.Grid {
+	p := Draw(f, w, h)
+	f.Drawing = p.Drawing
+	return p.Grid
 }

@@ -17,7 +17,7 @@ import (
 
 // headerAndStatus returns the rows of a screen that no view draws: the header, the tabs and the status.
 func headerAndStatus(f *frame.Frame, w, h int) string {
-	rows := strings.Split(Draw(f, w, h).Render(grid.Plain()), "\n")
+	rows := strings.Split(drawInto(f, w, h).Render(grid.Plain()), "\n")
 	l := Layout(f, w, h)
 	return strings.Join(append(rows[:1:1], rows[l.Header.Y:l.Status.Bottom()]...), "\n")
 }
@@ -79,7 +79,7 @@ func TestHeaderAndStatusInChinese(t *testing.T) {
 func TestPromptAndDialogsInChinese(t *testing.T) {
 	frametest.Speak(t, lang.Chinese)
 	for name, show := range map[string]func(*frame.Frame) *grid.Grid{
-		"too small": func(f *frame.Frame) *grid.Grid { return Draw(f, 30, 8) },
+		"too small": func(f *frame.Frame) *grid.Grid { return drawInto(f, 30, 8) },
 		"prompt": func(f *frame.Frame) *grid.Grid {
 			g := grid.New(60, 12)
 			p := &frame.Prompt{Chosen: 1}

@@ -13,7 +13,7 @@ import (
 )
 
 // usual draws the frame at 120×36.
-func usual(f *frame.Frame) string { return Draw(f, 120, 36).Render(grid.Plain()) }
+func usual(f *frame.Frame) string { return drawInto(f, 120, 36).Render(grid.Plain()) }
 
 func lacks(t *testing.T, screen string, texts ...string) {
 	t.Helper()
@@ -59,7 +59,7 @@ func TestTheHeaderExplainsTwoLeaders(t *testing.T) {
 
 func TestALargeScreenAddsTheTableAndTheDisks(t *testing.T) {
 	for _, size := range [][2]int{{200, 50}, {120, 50}} {
-		screen := Draw(answering(t), size[0], size[1]).Render(grid.Plain())
+		screen := drawInto(answering(t), size[0], size[1]).Render(grid.Plain())
 		for _, pattern := range []string{"tick Ready", "on disk +up to entry 4", `▸ +n\d #5 `, `▶ +saveWAL`} {
 			column(t, screen, pattern)
 		}
@@ -138,7 +138,7 @@ func TestAnItemThatALessonMarksAppears(t *testing.T) {
 			walkthrough.Mark{Kind: "message", Name: "MsgHeartbeat"}, 80, 24},
 	} {
 		f := marking(tt.f, tt.mark)
-		if screen := Draw(f, tt.w, tt.h).Render(grid.Plain()); len(f.AreasOf(tt.mark)) == 0 {
+		if screen := drawInto(f, tt.w, tt.h).Render(grid.Plain()); len(f.AreasOf(tt.mark)) == 0 {
 			t.Errorf("the screen lacks %v:\n%s", tt.mark, screen)
 		}
 	}

@@ -14,7 +14,7 @@ func TestEachFieldEntryAndMessageOfAReadyCanBeInspected(t *testing.T) {
 		f := frametest.Of(t, frame.ReadyPage, "settle", "campaign 1", "settle", "put x 1", "put y 2", last)
 		frametest.Select(f, 1)
 		f.Zoom = frame.FieldsPane
-		Draw(f, 200, 60)
+		drawInto(f, 200, 60)
 		for _, a := range frametest.Some(t, f.HitAreas) {
 			if d := inspect.Describe(f, a.Item); a.Pane == frame.FieldsPane && (d == nil || d.Term == "") {
 				t.Errorf("%+v is described as %+v", a.Item, d)

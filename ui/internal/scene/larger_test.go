@@ -28,7 +28,7 @@ var (
 // stand in one column, and the destinations of all that leave room for it in another.
 func measureReady(t *testing.T, f *frame.Frame, w, h int) (box string, amount int) {
 	t.Helper()
-	box = strings.Join(rowsOf(Draw(f, w, h), Layout(f, w, h).Panes[frame.FieldsPane]), "\n")
+	box = strings.Join(rowsOf(drawInto(f, w, h), Layout(f, w, h).Panes[frame.FieldsPane]), "\n")
 	values, destinations := map[int]bool{}, map[int]bool{}
 	for _, field := range setField.FindAllStringSubmatch(box, -1) {
 		values[len(field[1])] = true

@@ -28,7 +28,7 @@ func ringAfter(t *testing.T, lines ...string) *frame.Frame {
 }
 
 func findBoxes(f *frame.Frame, size [2]int) map[view.NodeID]grid.Rect {
-	Draw(f, size[0], size[1])
+	drawInto(f, size[0], size[1])
 	boxes := map[view.NodeID]grid.Rect{}
 	for _, a := range f.HitAreas {
 		if _, has := boxes[a.Item.Node]; !has && a.Item.Kind == frame.Node && a.Pane == frame.NodesPane {
@@ -82,7 +82,7 @@ func TestNoCaptionCoversATitle(t *testing.T) {
 	for _, size := range sizesOfLaws[:6] {
 		for rows := 1; rows <= 4; rows++ {
 			f.Status = frame.Status{Explains: true, Note: strings.Repeat("word ", (rows*(size[0]-8)-10)/5) + "end."}
-			got := Draw(f, size[0], size[1]).Render(grid.Plain())
+			got := drawInto(f, size[0], size[1]).Render(grid.Plain())
 			hasTable := size[1] < 35 || strings.Contains(got, "── tick Ready")
 			if !strings.Contains(got, "── Ready ") || !strings.Contains(got, "end.") || !hasTable {
 				t.Errorf("%v: a caption of %d rows is cut, or covers a title:\n%s", size, rows, got)
@@ -94,7 +94,7 @@ func TestNoCaptionCoversATitle(t *testing.T) {
 func TestTheTitleOfTheClusterMakesRoomForTheOtherLevel(t *testing.T) {
 	f := ringAfter(t, "cluster nodes=4", "settle", "campaign 1", "settle")
 	f.Level, f.About = ringlayout.WithNumbers, "seed 1234"
-	column(t, Draw(f, 80, 24).Render(grid.Plain()), "seed 1234 ─* # simpler ─")
+	column(t, drawInto(f, 80, 24).Render(grid.Plain()), "seed 1234 ─* # simpler ─")
 }
 
 func TestTheHeaderHasTheWarningThenTheSettingsThenTheSeed(t *testing.T) {
@@ -114,7 +114,7 @@ func TestTheHeaderHasTheWarningThenTheSettingsThenTheSeed(t *testing.T) {
 	} {
 		f := ringAfter(t, "cluster "+c.settings, "settle", "campaign 1", "settle", c.fault)
 		f.About = "seed 1"
-		if got := Draw(f, c.columns, 24).Render(grid.Plain()); !strings.Contains(got, c.want) {
+		if got := drawInto(f, c.columns, 24).Render(grid.Plain()); !strings.Contains(got, c.want) {
 			t.Errorf("the header lacks %q:\n%s", c.want, got)
 		}
 	}
@@ -122,7 +122,7 @@ func TestTheHeaderHasTheWarningThenTheSettingsThenTheSeed(t *testing.T) {
 
 func TestOnlyTheActiveTabIsInverseWithoutColours(t *testing.T) {
 	plain, _ := paint.Named(paint.NoColor)
-	bar := Draw(ringAfter(t, "cluster"), 80, 24).Rows(0, 1).Render(grid.NewPalette(plain.Look(true), termenv.Ascii))
+	bar := drawInto(ringAfter(t, "cluster"), 80, 24).Rows(0, 1).Render(grid.NewPalette(plain.Look(true), termenv.Ascii))
 	if inverse := regexp.MustCompile(`;7m([^\x1b]*)`).FindAllStringSubmatch(bar, -1); len(inverse) != 1 || inverse[0][1] != " 1 ring " {
 		t.Errorf("the top bar is %q", bar)
 	}

@@ -68,7 +68,7 @@ func TestTheHeaderOfAHealthyClusterDoesNotFlicker(t *testing.T) {
 
 // headerRow returns the header of a screen with that many columns.
 func headerRow(f *frame.Frame, columns int) string {
-	rows := strings.Split(Draw(f, columns, 24).Render(grid.Plain()), "\n")
+	rows := strings.Split(drawInto(f, columns, 24).Render(grid.Plain()), "\n")
 	return strings.TrimRight(rows[Layout(f, columns, 24).Header.Y], " ")
 }
 

@@ -43,7 +43,7 @@ func TestATallNarrowWindowHasNodesMessagesAndTheReady(t *testing.T) {
 	for _, nodes := range []int{3, 5, 7} {
 		f := sending(t, nodes)
 		for _, width := range []int{44, 50, 79} {
-			column(t, Draw(f, width, 60).Render(grid.Plain()), fmt.Sprintf(`(?s)n%d .*commit.*client.*MsgApp.*▶.*HardState.*Snapshot.*─ (tick )?Ready +Hard`, nodes))
+			column(t, drawInto(f, width, 60).Render(grid.Plain()), fmt.Sprintf(`(?s)n%d .*commit.*client.*MsgApp.*▶.*HardState.*Snapshot.*─ (tick )?Ready +Hard`, nodes))
 		}
 	}
 }
@@ -52,16 +52,16 @@ func TestANarrowWindowHasTheWholeExplanation(t *testing.T) {
 	f := sending(t, 3)
 	f.Status = frame.Status{Note: strings.Repeat("word ", 60) + "end", Explains: true}
 	for f.Page = range frame.Pages {
-		column(t, Draw(f, 44, 60).Render(grid.Plain()), "word end|▏ end|  end")
+		column(t, drawInto(f, 44, 60).Render(grid.Plain()), "word end|▏ end|  end")
 	}
 }
 
 func TestANarrowWindowNamesTheNextStepOnlyIfItIsKnown(t *testing.T) {
 	f := sending(t, 3)
 	f.Page = frame.LogsPage
-	column(t, Draw(f, 44, 60).Render(grid.Plain()), `\n +next: \w`)
+	column(t, drawInto(f, 44, 60).Render(grid.Plain()), `\n +next: \w`)
 	f.Upcoming = ""
-	if screen := Draw(f, 44, 60).Render(grid.Plain()); regexp.MustCompile(`\n +next: *\n`).MatchString(screen) {
+	if screen := drawInto(f, 44, 60).Render(grid.Plain()); regexp.MustCompile(`\n +next: *\n`).MatchString(screen) {
 		t.Errorf("the screen has a label without a step:\n%s", screen)
 	}
 }
@@ -69,19 +69,19 @@ func TestANarrowWindowNamesTheNextStepOnlyIfItIsKnown(t *testing.T) {
 func TestATallNarrowWindowListsTheStages(t *testing.T) {
 	f := sending(t, 3)
 	f.Page, f.ShowsCode = frame.ReadyPage, true
-	column(t, Draw(f, 50, 60).Render(grid.Plain()), `(?s)MsgApp x=1.*\n +✓ +saveWAL.*\n +▶ +node\.Advance`)
+	column(t, drawInto(f, 50, 60).Render(grid.Plain()), `(?s)MsgApp x=1.*\n +✓ +saveWAL.*\n +▶ +node\.Advance`)
 }
 
 func TestNarrowColumnsKeepNamesAndShortValues(t *testing.T) {
 	f := frametest.Of(t, frame.KeyValuePage, "cluster nodes=7", "settle", "campaign 1", "settle", "put x blue", "settle")
-	column(t, Draw(f, 50, 60).Render(grid.Plain()), `x +(blue ){7}`)
+	column(t, drawInto(f, 50, 60).Render(grid.Plain()), `x +(blue ){7}`)
 	f.Page = frame.LogsPage
-	column(t, Draw(f, 50, 60).Render(grid.Plain()), `n1★t2 n2▪t2`)
+	column(t, drawInto(f, 50, 60).Render(grid.Plain()), `n1★t2 n2▪t2`)
 }
 
 func TestABoxShowsNoPartOfAJointConfiguration(t *testing.T) {
 	f := frametest.Of(t, frame.ClusterPage, "cluster", "settle", "campaign 1", "settle", "change +4 +5 -3 explicit", "run 2")
-	if screen := Draw(f, 120, 50).Render(grid.Plain()); !strings.Contains(screen, "━ joint ┛") {
+	if screen := drawInto(f, 120, 50).Render(grid.Plain()); !strings.Contains(screen, "━ joint ┛") {
 		t.Errorf("the box of n1 does not say that its configuration is joint:\n%s", screen)
 	}
 }

@@ -24,7 +24,7 @@ func TestNineNodesOnASmallScreen(t *testing.T) {
 	} {
 		for page := range frame.Pages {
 			f.Page, f.Status = page, status
-			got := Draw(f, 80, 24).Render(grid.Plain())
+			got := drawInto(f, 80, 24).Render(grid.Plain())
 			wanted := []string{"leader ★ " + lead.String(), "next: " + f.Upcoming}
 			if page == frame.ClusterPage { // its picture has both
 				wanted = []string{lead.String() + " ★", "▶ "}
@@ -58,7 +58,7 @@ func TestSmallHeaderHasLeaderAndViolations(t *testing.T) {
 func TestAnOlderStepShowsTheNextOne(t *testing.T) {
 	f := sampleFrame(3)
 	f.Page, f.At, f.Upcoming = frame.LogsPage, 212, ""
-	if got := Draw(f, 120, 40).Render(grid.Plain()); !strings.Contains(got, "next step 213: n2 took Ready #12") {
+	if got := drawInto(f, 120, 40).Render(grid.Plain()); !strings.Contains(got, "next step 213: n2 took Ready #12") {
 		t.Errorf("the screen does not say what step 213 does:\n%s", got)
 	}
 }

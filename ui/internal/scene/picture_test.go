@@ -24,7 +24,7 @@ func ledByN3(t *testing.T, lines ...string) *frame.Frame {
 // smallest draws the frame at 80×24, with the Ready of the node that acts.
 func smallest(f *frame.Frame) string {
 	frametest.Select(f, max(frame.ActingNode(f.Step, 0, f.At), 1))
-	return Draw(f, 80, 24).Render(grid.Plain())
+	return drawInto(f, 80, 24).Render(grid.Plain())
 }
 
 // column returns the column in which the first match of a pattern begins.
@@ -227,7 +227,7 @@ func TestACrashLeavesWhatWasAppliedInTheLog(t *testing.T) {
 	f := ledByN3(t, "put x 1", "settle", "crash 2")
 	f.Page = frame.ReadyPage
 	frametest.Select(f, 2)
-	column(t, Draw(f, 80, 24).Render(grid.Plain()), "▶ kv ✓ still in the log")
+	column(t, drawInto(f, 80, 24).Render(grid.Plain()), "▶ kv ✓ still in the log")
 }
 
 func TestHiddenKeysAndOperationsHaveAMark(t *testing.T) {

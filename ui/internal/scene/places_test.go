@@ -15,7 +15,7 @@ func TestThePlacesOfEntriesAreAtMostOneKeyAway(t *testing.T) {
 		f := frametest.Of(t, frame.ReadyPage, "cluster "+settings, "settle", "campaign 1", "settle", "put x 1", "first 1 stage 1")
 		frametest.Select(f, 1)
 		expect := func(w, h int, want string) {
-			if got := Draw(f, w, h).Render(grid.Plain()); !strings.Contains(got, want) {
+			if got := drawInto(f, w, h).Render(grid.Plain()); !strings.Contains(got, want) {
 				t.Errorf("%s: the screen of %dx%d lacks %q:\n%s", settings, w, h, want, got)
 			}
 		}

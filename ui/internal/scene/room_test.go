@@ -78,7 +78,7 @@ func hasFootnote(rows []string, row string) bool {
 // checkRoom reports each pane that has a cut text, although its last row is empty.
 func checkRoom(t *testing.T, f *frame.Frame, w, h int) {
 	t.Helper()
-	g := Draw(f, w, h)
+	g := drawInto(f, w, h)
 	for p, r := range Layout(f, w, h).Panes {
 		rows := rowsOf(g, r)
 		if len(rows) == 0 || rows[len(rows)-1] != "" {
@@ -94,11 +94,11 @@ func checkRoom(t *testing.T, f *frame.Frame, w, h int) {
 func TestBoxesOfDifferentWidthsShowTheSameFacts(t *testing.T) {
 	f := frametest.Of(t, frame.ClusterPage, busyMoment(7)...)
 	f.Language = lang.Chinese
-	if screen := Draw(f, 200, 60).Render(grid.Plain()); strings.Count(screen, "到条目 10") != 5 {
+	if screen := drawInto(f, 200, 60).Render(grid.Plain()); strings.Count(screen, "到条目 10") != 5 {
 		t.Errorf("not all of the five equal followers show their disks:\n%s", screen)
 	}
 }
 
 func TestAPausedMemberKeepsItsIndexes(t *testing.T) {
-	column(t, Draw(frametest.Of(t, frame.ClusterPage, busyMoment(5)...), 200, 60).Render(grid.Plain()), "→ n5 +probe match 7 next 8 ▮▮")
+	column(t, drawInto(frametest.Of(t, frame.ClusterPage, busyMoment(5)...), 200, 60).Render(grid.Plain()), "→ n5 +probe match 7 next 8 ▮▮")
 }

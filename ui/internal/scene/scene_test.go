@@ -25,7 +25,7 @@ func TestMain(m *testing.M) { labtest.MainInMemory(m) }
 // checkScreen compares a screen with its golden file.
 func checkScreen(t *testing.T, f *frame.Frame, w, h int) {
 	t.Helper()
-	frametest.RequireEqual(t, Draw(f, w, h))
+	frametest.RequireEqual(t, drawInto(f, w, h))
 }
 
 func TestScreen(t *testing.T) {
@@ -46,7 +46,7 @@ func TestSmallScreenSaysWhatIsWrong(t *testing.T) {
 		{func(v *view.View) { v.Violations = []*view.Violation{{Property: view.ElectionSafety}} }, []string{"leader ★ n2", "✗ violated"}},
 	} {
 		tt.change(f.View())
-		head, _, _ := strings.Cut(Draw(f, frame.MinWidth, frame.MinHeight).Render(grid.Plain()), "\n")
+		head, _, _ := strings.Cut(drawInto(f, frame.MinWidth, frame.MinHeight).Render(grid.Plain()), "\n")
 		for _, want := range tt.want {
 			if !strings.Contains(head, want) {
 				t.Errorf("the first row does not show %q: %q", want, head)
@@ -119,7 +119,7 @@ func TestALongErrorIsNotCut(t *testing.T) {
 	f := sampleFrame(3)
 	for _, words := range []int{10, 20, 30} {
 		f.Status = frame.Status{Line: "deliver #99", Note: strings.Repeat("word ", words-1) + "last", Error: true}
-		if got := Draw(f, 80, 24).Render(grid.Plain()); !strings.Contains(got, "last") || Clipped(f, 80, 24) {
+		if got := drawInto(f, 80, 24).Render(grid.Plain()); !strings.Contains(got, "last") || Clipped(f, 80, 24) {
 			t.Errorf("an error of %d words is cut:\n%s", words, got)
 		}
 	}
@@ -214,7 +214,7 @@ func TestNoLineIsWiderThanTheScreen(t *testing.T) {
 		if r.IntN(2) == 0 {
 			f.Dialog = &frame.Dialog{Title: strings.Repeat("t", r.IntN(300)), Lines: make([]frame.Line, r.IntN(200)), Scroll: r.IntN(300)}
 		}
-		lines := strings.Split(Draw(f, w, h).Render(look), "\n")
+		lines := strings.Split(drawInto(f, w, h).Render(look), "\n")
 		if len(lines) != h {
 			t.Fatalf("seed %d: %d lines on a screen of %dx%d", seed, len(lines), w, h)
 		}

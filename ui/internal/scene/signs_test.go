@@ -57,7 +57,7 @@ func checkSignsOfAllViews(t *testing.T, s *session.Session, random *rand.Rand) {
 	frametest.ReadFiles(f, s.Lab())
 	draw := func() {
 		size := sizesOfLaws[random.IntN(len(sizesOfLaws))]
-		screen := Draw(f, size[0], size[1]).Render(grid.Plain())
+		screen := drawInto(f, size[0], size[1]).Render(grid.Plain())
 		if unknown := findUnknownSymbols(screen); unknown != "" {
 			t.Fatalf("the table of signs lacks %s:\n%s", unknown, screen)
 		}

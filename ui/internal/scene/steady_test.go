@@ -36,7 +36,7 @@ func TestAFactKeepsItsRow(t *testing.T) {
 		rows := map[string]int{}
 		for step := 1; step <= f.Newest; step += 3 {
 			showStep(f, step)
-			screen := Draw(f, size[0], size[1]).Render(grid.Plain())
+			screen := drawInto(f, size[0], size[1]).Render(grid.Plain())
 			for y, row := range strings.Split(screen, "\n") {
 				for _, label := range rowLabel.FindAllStringSubmatch(row, -1) {
 					fact := strings.Replace(label[1], "heartbeat", "election", 1)
@@ -60,7 +60,7 @@ func TestAStepLooksTheSameWhetherItIsTheNewestOrNot(t *testing.T) {
 		g.Newest, g.Skims = newest, skims
 		showStep(&g, step)
 		l := Layout(&g, 120, 35)
-		return Draw(&g, 120, 35).Rows(l.Tabs.Bottom(), l.Header.Y).Render(grid.Plain())
+		return drawInto(&g, 120, 35).Rows(l.Tabs.Bottom(), l.Header.Y).Render(grid.Plain())
 	}
 	for step := 1; step < f.Newest; step += 2 {
 		f.Ring = step%4 == 1
@@ -86,7 +86,7 @@ func TestTheLastMessagesAreDimAndKeepTheirRows(t *testing.T) {
 		return slices.IndexFunc(strings.Split(usual(f), "\n"), func(row string) bool { return strings.Contains(row, text) })
 	}
 	dim, _, _ := strings.Cut(styled(paint.Dim, palette), "x")
-	column(t, Draw(f, 120, 36).Render(palette), regexp.QuoteMeta(dim)+`[│ ]*◁ n3: MsgApp x=1`)
+	column(t, drawInto(f, 120, 36).Render(palette), regexp.QuoteMeta(dim)+`[│ ]*◁ n3: MsgApp x=1`)
 	after := rowOf("n3: MsgApp x=1")
 	for len(f.View().Messages) != 2 || f.View().Messages[0].To != 1 {
 		f.At--
@@ -122,7 +122,7 @@ func TestTheLeaderIsFilledAndTheSelectedNodeIsNot(t *testing.T) {
 	frametest.Select(f, view.NodeID(1))
 	for isRing, title := range map[bool]string{false: " n3 ★ leader", true: " ★ leader"} {
 		f.Ring = isRing
-		screen := Draw(f, 80, 24).Render(palette)
+		screen := drawInto(f, 80, 24).Render(palette)
 		if strings.Count(screen, filled) != 1 || !strings.Contains(screen, filled+title) {
 			t.Errorf("the leader is not the only filled sign:\n%s", screen)
 		}

@@ -103,7 +103,7 @@ func countMissingFields(box string, fields map[string]bool, height int) (missing
 // checkFirstScreen checks that a screen has the roles and the caption, and that it shows or counts the fields that are set.
 func checkFirstScreen(t *testing.T, f *frame.Frame, fields map[string]bool, w, h int) {
 	t.Helper()
-	g, l := Draw(f, w, h), Layout(f, w, h)
+	g, l := drawInto(f, w, h), Layout(f, w, h)
 	text := func(r grid.Rect) string { return strings.Join(rowsOf(g, r), "\n") }
 	box := text(l.Panes[frame.FieldsPane])
 	if missing := countMissingFields(box, fields, l.Panes[frame.FieldsPane].H); missing > 0 {
@@ -144,7 +144,7 @@ func TestTheBoxSaysWhatMattersInAReady(t *testing.T) {
 			"put a 1;until node(1).commit == 5;stage 1": "MsgApp → n2 n3, commit 5",
 		} {
 			f := frametest.Of(t, frame.ClusterPage, labtest.Lines(setup+";settle;campaign 1;settle;"+commands)...)
-			column(t, Draw(f, 120, 14).Render(grid.Plain()), want)
+			column(t, drawInto(f, 120, 14).Render(grid.Plain()), want)
 		}
 	}
 }
@@ -158,6 +158,6 @@ func TestTheSelectedNodeHasTheOnlyMark(t *testing.T) {
 	f := ledByN3(t, "put x 1")
 	f.Acting = 3
 	for _, width := range []int{48, 80, 120} {
-		column(t, Draw(f, width, 24).Render(grid.Plain()), `┏ ?n1 [^▸]*┓╭ ?n2 [^▸]*╮╭ ?n3 `)
+		column(t, drawInto(f, width, 24).Render(grid.Plain()), `┏ ?n1 [^▸]*┓╭ ?n2 [^▸]*╮╭ ?n3 `)
 	}
 }

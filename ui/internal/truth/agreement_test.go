@@ -27,7 +27,7 @@ func askSideBySide(m *moment) {
 		outputs = append(outputs, output)
 	}
 	m.listen(topic{asked: "why leader", more: row}, func() {
-		*row, _, _ = strings.Cut(scene.Draw(f, 240, 24).Render(grid.Plain()), "\n")
+		*row, _, _ = strings.Cut(drawInto(f, 240, 24).Render(grid.Plain()), "\n")
 		say.English(say.Join(outputs, ""))
 	})
 	for _, n := range m.v.Nodes {
@@ -153,4 +153,11 @@ func TestTheJudgeFindsAnAnswerThatContradictsItself(t *testing.T) {
 		}
 		m.listen(topic{}, func() { say.Each(pair, (*say.Text).String) })
 	}
+}
+
+// drawInto draws a frame, and gives it the result, as the screen does before a key.
+func drawInto(f *frame.Frame, w, h int) *grid.Grid {
+	p := scene.Draw(f, w, h)
+	f.Drawing = p.Drawing
+	return p.Grid
 }

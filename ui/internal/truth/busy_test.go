@@ -112,7 +112,7 @@ func findScreenFault(f *frame.Frame, k take, page frame.Page, w, h int) string {
 	for _, f.At = range []int{k.step.Step, k.step.Step - 1} {
 		frametest.Select(f, k.step.Node)
 		f.Causes = f.Causes.At(f.At)
-		screen, l := rowsOf(scene.Draw(f, w, h)), scene.Layout(f, w, h)
+		screen, l := rowsOf(drawInto(f, w, h)), scene.Layout(f, w, h)
 		box, table := cutPane(screen, l.Panes[frame.FieldsPane]), cutPane(screen, l.Panes[frame.EventsPane])
 		isTaken := f.At == k.step.Step
 		if showsOther := !isTaken && strings.Contains(box[0], " Ready #") && !strings.Contains(box[0], " Ready of "); showsOther {

@@ -8,7 +8,6 @@ import (
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/caption/ticksummary"
-	"raftviz/ui/internal/scene"
 )
 
 // One frame keeps its caches while its step, its node, its view and its size change.
@@ -46,7 +45,7 @@ func compareWithoutCaches(t *testing.T, f *frame.Frame) {
 	for _, size := range [][2]int{{80, 24}, {160, 45}} {
 		plain := *f
 		plain.Texts, plain.Memo, plain.HitAreas = nil, nil, nil
-		got, want := scene.Draw(f, size[0], size[1]).Render(grid.Plain()), scene.Draw(&plain, size[0], size[1]).Render(grid.Plain())
+		got, want := drawInto(f, size[0], size[1]).Render(grid.Plain()), drawInto(&plain, size[0], size[1]).Render(grid.Plain())
 		if got != want {
 			t.Fatalf("step %d has\n%s\nwithout the caches, it has\n%s", f.At, got, want)
 		}

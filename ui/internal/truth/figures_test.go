@@ -12,7 +12,6 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/scene"
 )
 
 // This file checks the numbers and signs that belong to no text of the catalogue. It draws whole screens, and reads each
@@ -97,7 +96,7 @@ type figureJudge struct {
 }
 
 func (j *figureJudge) screen(m *moment, f *frame.Frame, size [2]int) {
-	p := &panePicture{f: f, read: map[grid.Rect]string{}, rows: rowsOf(scene.Draw(f, size[0], size[1]))}
+	p := &panePicture{f: f, read: map[grid.Rect]string{}, rows: rowsOf(drawInto(f, size[0], size[1]))}
 	for _, a := range f.HitAreas {
 		for i, fig := range j.figures {
 			if fig.pane != a.Pane || fig.kind != a.Item.Kind || a.Rect.Empty() {

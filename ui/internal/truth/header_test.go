@@ -8,7 +8,6 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/scene"
 )
 
 func init() {
@@ -29,7 +28,7 @@ func drawHeaders(m *moment) {
 		f.Step, f.Summary, f.Newest = m.lab.Step, m.past, m.lab.Len()-1
 		row := new(string)
 		m.listen(topic{asked: fmt.Sprintf("the header at %dx%d", screen.w, screen.h), more: row}, func() {
-			*row, _, _ = strings.Cut(scene.Draw(f, screen.w, screen.h).Render(grid.Plain()), "\n")
+			*row, _, _ = strings.Cut(drawInto(f, screen.w, screen.h).Render(grid.Plain()), "\n")
 		})
 	}
 }

@@ -84,7 +84,7 @@ func shownFrame(s *session.Session, page frame.Page, id view.NodeID) *frame.Fram
 // panesOf returns the text of each pane. It draws a copy of the frame.
 func panesOf(f frame.Frame, size [2]int) (texts [frame.Panes]string) {
 	f.Texts, f.Memo = nil, nil
-	rows := rowsOf(scene.Draw(&f, size[0], size[1]))
+	rows := rowsOf(drawInto(&f, size[0], size[1]))
 	for pane, r := range scene.Layout(&f, size[0], size[1]).Panes {
 		for _, row := range rows[r.Y : r.Y+r.H] {
 			texts[pane] += string(row[r.X:r.X+r.W]) + "\n"

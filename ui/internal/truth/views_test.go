@@ -53,7 +53,7 @@ func checkView(t *testing.T, name string, f *frame.Frame) {
 	for _, in := range []lang.Language{f.Language, lang.Chinese.Naming(f.View()).Folding(f.View()).Brief(true)} {
 		f.Language, f.Texts, f.Memo = in, nil, nil
 		for _, size := range [][2]int{{80, 24}, {120, 35}, {200, 50}} {
-			g := scene.Draw(f, size[0], size[1])
+			g := drawInto(f, size[0], size[1])
 			text := g.Render(grid.Plain())
 			d := drawnView{f, g, scene.Layout(f, size[0], size[1]), strings.Split(text, "\n")}
 			for _, law := range viewLaws {

@@ -69,9 +69,6 @@ func (v *Viewer) isRealTime() bool {
 	return realTime
 }
 
-// usualHitAreas is enough for a screen of 200×60. The timeline has an area for each column.
-const usualHitAreas = 400
-
 // Content returns a frame with the data of the panes.
 func (v *Viewer) Content() *frame.Frame {
 	f := &frame.Frame{
@@ -98,7 +95,6 @@ func (v *Viewer) Content() *frame.Frame {
 		Focus:      v.Pane(),
 		Cursors:    v.cursors,
 		Tops:       v.tops,
-		HitAreas:   make([]frame.HitArea, 0, usualHitAreas),
 		Raft:       v.raftLog,
 		Found:      v.found,
 		RealSource: v.opensCall,

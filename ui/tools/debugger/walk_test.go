@@ -390,7 +390,7 @@ func walksWithRandomKeys(s *tester, count int) {
 		}
 		line := f.Walk.Line()
 		code := strings.Fields(f.Program.Text(line.File, line.Line))[0]
-		view := status.OneLine(scene.Draw(f, size[0], size[1]).Render(grid.Plain()))
+		view := status.OneLine(drawInto(f, size[0], size[1]).Render(grid.Plain()))
 		if !strings.Contains(view, "▶ "+code[:min(len(code), 8)]) || line.Step != f.At || f.Walk.Node != f.Selected {
 			s.T.Fatalf("after %s, the screen does not mark line %d:\n%s", pressed, line.Line, s.M.View())
 		}
@@ -469,4 +469,11 @@ func TestALabHasNoKeysOfAWalk(t *testing.T) {
 	s := openLab(t, 80, 24)
 	s.Press("J")
 	s.Shows("J does nothing here")
+}
+
+// drawInto draws a frame, and gives it the result, as the screen does before a key.
+func drawInto(f *frame.Frame, w, h int) *grid.Grid {
+	p := scene.Draw(f, w, h)
+	f.Drawing = p.Drawing
+	return p.Grid
 }

@@ -232,7 +232,7 @@ func explainCurl(m *screen.Model, line string) bool {
 		h.addCurl(m)
 		return h.lines
 	}
-	m.Overlay = rest.CurlPager{&screen.Pager{Pager: dialog.Pager{Title: curlWord, Lines: lines, Text: t.FormatPut(), Bare: !screen.InPage}}}
+	m.Overlay = rest.CurlPager{Pager: &screen.Pager{Pager: dialog.Pager{Title: curlWord, Lines: lines, Text: t.FormatPut(), Bare: !screen.InPage}}}
 	return true
 }
 
