@@ -44,11 +44,11 @@ func exitOnSignals() {
 		}
 		status := 128 + int(first.(syscall.Signal))
 		if endsItself.Load() {
-			time.AfterFunc(endTime, func() { exit(status) })
+			time.AfterFunc(endTime, func() { endProcess(status) })
 			for <-signals == syscall.SIGHUP { // both the shell and the terminal send it
 			}
 		}
-		exit(status)
+		endProcess(status)
 	}()
 }
 
@@ -84,8 +84,8 @@ func untilConfirmed(ctx context.Context, confirm func() bool) (context.Context, 
 // exiting is locked for good by the goroutine that ends the process.
 var exiting sync.Mutex
 
-// exit removes the temporary files, and ends the process.
-func exit(status int) { exitWith(status, "") }
+// endProcess removes the temporary files, and ends the process.
+func endProcess(status int) { exitWith(status, "") }
 
 // exitWith is exit with a last message. Other goroutines print none after it, although their files disappear.
 func exitWith(status int, message string) {

@@ -25,7 +25,7 @@ import (
 	"raftviz/internal/gradebook"
 	"raftviz/internal/gradebook/office"
 	"raftviz/ui/lang"
-	"raftviz/ui/screen"
+	"raftviz/ui/screen/exit"
 )
 
 // grading has the values of the flags of raftviz grade.
@@ -275,7 +275,7 @@ func (g *grading) asChild(e exam, file string) error {
 	}
 	marks, err := e.run(file, g.steps)
 	if err != nil {
-		return &screen.ExitError{Code: transcript.ExitWrong, Err: err}
+		return &exit.Error{Code: transcript.ExitWrong, Err: err}
 	}
 	for i := range marks {
 		marks[i].Error = say.UTF8(marks[i].Error)

@@ -19,7 +19,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/transcript"
 	"raftviz/internal/gradebook"
-	"raftviz/ui/screen"
+	"raftviz/ui/screen/exit"
 )
 
 // markSheet prints the results of raftviz grade.
@@ -280,11 +280,11 @@ func (s *markSheet) finish() error {
 	case failed == 0:
 		return nil
 	case s.ofLesson:
-		return &screen.ExitError{Code: transcript.ExitUnmet, Err: say.Errorf("%d of %d students have not solved all tasks", failed, len(students))}
+		return &exit.Error{Code: transcript.ExitUnmet, Err: say.Errorf("%d of %d students have not solved all tasks", failed, len(students))}
 	case s.countsFiles:
-		return &screen.ExitError{Code: transcript.ExitUnmet, Err: say.Errorf("%d of %d files have not reached the goal", failed, len(students))}
+		return &exit.Error{Code: transcript.ExitUnmet, Err: say.Errorf("%d of %d files have not reached the goal", failed, len(students))}
 	}
-	return &screen.ExitError{Code: transcript.ExitUnmet, Err: say.Errorf("%d of %d students have not reached the goal", failed, len(students))}
+	return &exit.Error{Code: transcript.ExitUnmet, Err: say.Errorf("%d of %d students have not reached the goal", failed, len(students))}
 }
 
 // addClass gives each student a row, and prints how their names were found.

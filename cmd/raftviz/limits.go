@@ -108,7 +108,7 @@ func beChild() {
 	debug.SetMaxStack(maxMemory / 8)
 	go func() {
 		_, _ = io.Copy(io.Discard, os.Stdin)
-		exit(transcript.ExitWrong)
+		endProcess(transcript.ExitWrong)
 	}()
 }
 

@@ -18,6 +18,7 @@ import (
 	"raftviz/ui/lang"
 	"raftviz/ui/pictures"
 	"raftviz/ui/screen"
+	"raftviz/ui/screen/exit"
 )
 
 // opening has the values of the flags of "raftviz open".
@@ -54,7 +55,7 @@ func newOpen(in lang.Language) *cobra.Command {
 				return say.Errorf("open: --fail works only with --report and --json")
 			}
 			wantsPictureOfLab := o.picture != "" && o.repair.lab && o.repair.script == ""
-			if wantsPictureOfLab && screen.CheckTerminal(screen.InsteadOfRecording) != nil { // on a terminal, the lab opens
+			if wantsPictureOfLab && exit.CheckTerminal(exit.InsteadOfRecording) != nil { // on a terminal, the lab opens
 				return say.Errorf("open: --screenshot shows the files, and does not work with --lab")
 			}
 			if !o.repair.lab && !c.Flags().Changed("view") {
@@ -84,7 +85,7 @@ func newOpen(in lang.Language) *cobra.Command {
 func (o *opening) open(ctx context.Context, paths []string) (err error) {
 	onScreen := !o.report && !o.json && !o.fail && o.picture == "" && !o.repair.lab
 	if onScreen {
-		if err := screen.CheckTerminal(screen.InsteadOfRecording); err != nil {
+		if err := exit.CheckTerminal(exit.InsteadOfRecording); err != nil {
 			return err // reading the files can take long, so this comes first
 		}
 	}
@@ -113,7 +114,7 @@ func (o *opening) open(ctx context.Context, paths []string) (err error) {
 	if err := o.print(r); err != nil || !o.fail || !r.Failed() {
 		return err
 	}
-	return &screen.ExitError{Code: transcript.ExitUnmet}
+	return &exit.Error{Code: transcript.ExitUnmet}
 }
 
 // readFiles reads the files. It shows the progress if this takes long.

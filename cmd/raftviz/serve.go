@@ -19,7 +19,7 @@ import (
 	"raftviz/ui/config"
 	"raftviz/ui/lang"
 	"raftviz/ui/lessons"
-	"raftviz/ui/screen"
+	"raftviz/ui/screen/exit"
 	"raftviz/walkthrough"
 )
 
@@ -134,7 +134,7 @@ func (s *serve) run(ctx context.Context, args []string) error {
 
 // hold serves the class in the way that the flags and the terminal choose.
 func (s *serve) hold(ctx context.Context, server *sshserver.Server, lessons classLessons) error {
-	if lessons.first != nil && !s.homework && screen.CheckTerminal(screen.InsteadOfServe) == nil {
+	if lessons.first != nil && !s.homework && exit.CheckTerminal(exit.InsteadOfServe) == nil {
 		ctx, stop := untilInterrupted(ctx)
 		defer stop()
 		return s.present(ctx, server, lessons)

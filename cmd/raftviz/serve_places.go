@@ -8,7 +8,7 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/internal/class"
-	"raftviz/ui/screen"
+	"raftviz/ui/screen/exit"
 )
 
 // This file lets a teacher who does not present give a student their place back.
@@ -18,7 +18,7 @@ const readInterval = 250 * time.Millisecond
 
 // offerPlaces answers the lines that the teacher types, until the process ends.
 func (s *serve) offerPlaces(hall *class.Hall) {
-	if s.AuthorizedKeys != "" || classesDir() == "" || screen.CheckTerminal(screen.InsteadOfServe) != nil {
+	if s.AuthorizedKeys != "" || classesDir() == "" || exit.CheckTerminal(exit.InsteadOfServe) != nil {
 		return
 	}
 	failReadsInBackground()

@@ -14,7 +14,7 @@ import (
 	"raftviz/internal/class"
 	"raftviz/internal/class/sshserver"
 	"raftviz/ui/config"
-	"raftviz/ui/screen"
+	"raftviz/ui/screen/exit"
 )
 
 // This file has what raftviz serve asks and says about a saved class: at its start, at ctrl-c, and at its end.
@@ -150,7 +150,7 @@ func (s *serve) askToResume() (bool, error) {
 }
 
 // canAsk reports whether somebody can read a question and type the answer.
-func canAsk() bool { return screen.CheckTerminal(screen.InsteadOfServe) == nil && isInForeground() }
+func canAsk() bool { return exit.CheckTerminal(exit.InsteadOfServe) == nil && isInForeground() }
 
 // confirmEnd returns the function that decides whether a ctrl-c ends a server without a presenter.
 func (s *serve) confirmEnd(hall *class.Hall) func() bool {

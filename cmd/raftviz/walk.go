@@ -22,6 +22,7 @@ import (
 	"raftviz/ui/lessons/lessonview"
 	"raftviz/ui/pictures"
 	"raftviz/ui/screen"
+	"raftviz/ui/screen/exit"
 	"raftviz/walkthrough"
 )
 
@@ -64,7 +65,7 @@ func newWalk(in lang.Language) *cobra.Command {
 			case w.notes:
 				endsItself.Store(true)
 				return screen.RunNotes(c.Context(), lessons.PresentationFile(), w.Appearance)
-			case len(args) == 0 && screen.CheckTerminal(screen.InsteadOfLab) == nil:
+			case len(args) == 0 && exit.CheckTerminal(exit.InsteadOfLab) == nil:
 				return runScreen(c.Context(), screen.Options{Course: true, Presents: w.present, Appearance: w.Appearance})
 			case len(args) == 0:
 				return listLessons(w.Language)
@@ -190,7 +191,7 @@ func checkLessons(ctx context.Context, paths []string) error {
 			case ctx.Err() != nil && len(wrong) == 0:
 				return ctx.Err()
 			case ctx.Err() != nil:
-				return &screen.ExitError{Code: transcript.ExitInterrupted, Err: errors.Join(wrong...)}
+				return &exit.Error{Code: transcript.ExitInterrupted, Err: errors.Join(wrong...)}
 			case err != nil:
 				wrong = append(wrong, err)
 			default:
@@ -203,7 +204,7 @@ func checkLessons(ctx context.Context, paths []string) error {
 		}
 	}
 	if unreadable != nil { // it determines the exit status, also if an expectation failed
-		return &screen.ExitError{Code: transcript.ExitStatus(unreadable), Err: errors.Join(wrong...)}
+		return &exit.Error{Code: transcript.ExitStatus(unreadable), Err: errors.Join(wrong...)}
 	}
 	return errors.Join(wrong...)
 }

@@ -54,7 +54,7 @@ func (g *guest) isBeingRestored() bool { return g.isReturning || g.reopens > 0 |
 // askName asks a new guest without a key for their name, as soon as their screen is free.
 func (g *guest) askName(m *screen.Model) {
 	if g.lacksName && len(g.news) == 0 {
-		g.lacksName = !m.AskName(func(name string) error {
+		g.lacksName = !askName(m, func(name string) error {
 			defer g.saveVote()
 			return g.student.SetName(name)
 		})

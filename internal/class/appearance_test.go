@@ -7,6 +7,7 @@ import (
 
 	"raftviz/ui/pictures"
 	"raftviz/ui/screen"
+	"raftviz/ui/screen/exit"
 	"raftviz/walkthrough"
 )
 
@@ -17,7 +18,7 @@ func TestAWrongAppearanceHasAnExitStatus(t *testing.T) {
 	_, ofSeat := NewHall(1).NewSeat(GuestKey{}, wrong, Terminal{}, Return{})
 	ofLesson := p.ExportLesson(t.Context(), walkthrough.Own("en").Find("election"), false, true, t.TempDir())
 	for i, err := range []error{ofScreenshot, ofSeat, ofLesson, p.Record(io.Discard, 1), p.RecordSVG(io.Discard, 1)} {
-		if exit, ok := errors.AsType[*screen.ExitError](err); !ok || exit.Code != 2 {
+		if ended, ok := errors.AsType[*exit.Error](err); !ok || ended.Code != 2 {
 			t.Errorf("error %d is %#v, want an *ExitError with the status 2", i, err)
 		}
 	}

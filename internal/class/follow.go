@@ -153,14 +153,14 @@ func (f *follows) take(m *screen.Model, next *stage) {
 	f.seen = next
 	f.takeLesson(m)
 	if f.away {
-		m.MirrorSteps(next.Scene, next.reader)
+		mirrorSteps(m, next.scene, next.reader)
 		return
 	}
 	if f.reading != next.reader {
 		f.reading = next.reader
-		m.ReadFrom(session.Reading(f.reading, screen.GuestLimits))
+		m.Engine.Use(session.Reading(f.reading, screen.GuestLimits))
 	}
-	m.Mirror(next.Scene, next.commands)
+	mirror(m, next.scene, next.commands)
 }
 
 // takeLesson shows the lesson of the followed screen in the user's language.
@@ -196,13 +196,13 @@ func (f *follows) whyNotAway(m *screen.Model) string {
 func (f *follows) Update(m *screen.Model, msg tea.Msg) {
 	switch msg.(type) {
 	case tea.KeyMsg, tea.MouseMsg:
-		f.away = m.HasLeft(f.seen.Scene)
+		f.away = hasLeft(m, f.seen.scene)
 	}
 	if m.Viewer.At() > f.seen.At && f.student == 0 && f.seen.lesson != nil && !m.Busy() { // later steps can have answers
 		f.comeBack(m)
 		m.Status.ShowError(cmp.Or(whyNoTry(m), m.T("this is the newest step; the presenter runs the next one")))
 	}
-	m.MirrorLookups(f.seen.Scene)
+	mirrorLookups(m, f.seen.scene)
 }
 
 // comeBack shows again what the others see.

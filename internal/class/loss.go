@@ -62,7 +62,7 @@ func (l *loss) welcomeBack(m *screen.Model) {
 	if !l.isReturning && l.afterLesson == nil && len(l.news) == 0 {
 		return
 	}
-	_, hasStarted := m.Scene()
+	_, hasStarted := sceneOf(m)
 	switch {
 	case !hasStarted || m.Busy():
 	case l.afterLesson != nil:

@@ -174,8 +174,8 @@ func (s *student) awaitGuard(limitBytes int64) {
 
 func (s *student) lab() (lab weak.Pointer[cluster.Lab]) {
 	s.waitUntil(func(m *screen.Model) bool {
-		scene, ok := m.Scene()
-		lab = weak.Make(scene.Lab)
+		shown, ok := sceneOf(m)
+		lab = weak.Make(shown.Lab)
 		return ok
 	})
 	return lab

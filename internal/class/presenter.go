@@ -191,7 +191,7 @@ func (p *presenter) Updated(s *screen.Screens, msg tea.Msg) tea.Cmd {
 			return p.publishLater(wait)
 		}
 		if p.hall.Students() <= smallClass {
-			now.motion = s.Top().Motion()
+			now.motion = s.Top().Player.Motion.Left()
 		}
 	}
 	now.ballot = p.ballot

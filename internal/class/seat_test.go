@@ -77,7 +77,7 @@ func newSession(m *screen.Model) *session.Session {
 	_ = m.Close()
 	s := session.ForGuest(screen.GuestLimits)
 	_, _ = s.Do("cluster")
-	m.ReadFrom(s)
+	m.Engine.Use(s)
 	return s
 }
 

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"raftviz/ui/screen"
+	"raftviz/ui/screen/exit"
 	"raftviz/ui/screen/screentest"
 	"raftviz/walkthrough"
 )
@@ -26,8 +27,8 @@ func TestMain(m *testing.M) {
 			return screen.RunNotes(context.Background(), "/nonexistent/presented.toml", screen.Appearance{})
 		},
 	}, func(err error) int {
-		if exit, ok := errors.AsType[*screen.ExitError](err); ok {
-			return exit.Code
+		if ended, ok := errors.AsType[*exit.Error](err); ok {
+			return ended.Code
 		}
 		return 1
 	})

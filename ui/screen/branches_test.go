@@ -13,6 +13,7 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/screen/screentest"
+	"raftviz/ui/screen/seek"
 )
 
 func TestActingInThePastStartsABranch(t *testing.T) {
@@ -141,7 +142,7 @@ func TestTheKeysForStepsShowRecordedStepsInThePast(t *testing.T) {
 	for _, tt := range []struct {
 		key  string
 		want func(*view.Step) bool
-	}{{" ", func(s *view.Step) bool { return s.View.Step == 1 }}, {"s", runsStage}, {"r", endsReady}} {
+	}{{" ", func(s *view.Step) bool { return s.View.Step == 1 }}, {"s", seek.RunsStage}, {"r", seek.EndsReady}} {
 		s.Press(tt.key)
 		if step := s.M.Viewer.Step(s.M.Viewer.At()); !tt.want(step) || tt.key != " " && step.Node != 3 {
 			t.Errorf("%q shows step %d of n%d, which is a %v", tt.key, s.M.Viewer.At(), step.Node, step.Kind)

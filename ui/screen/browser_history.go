@@ -35,7 +35,7 @@ func (labMode) Place(m *Model) (string, link.Link) { return m.T("lab"), link.Lin
 // isSettled reports whether a screen has arrived at its place.
 func isSettled(m *Model) bool {
 	opensScreen := m.running != nil && m.running.cancel != nil
-	return m.Viewer.Len() > 0 && !opensScreen && m.arrived()
+	return m.Viewer.Len() > 0 && !opensScreen && m.Arrived()
 }
 
 // visit goes to a place that the user has seen. If its screen is closed, or if to is nil, it opens the fragment of the

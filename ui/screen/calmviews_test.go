@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"raftviz/ui/internal/inspect"
 )
 
 // commitArrives stops where n1 has taken a Ready with a new commit index.
@@ -47,7 +49,7 @@ func TestTheInspectorHasTheNextStepThatTheCaptionHides(t *testing.T) {
 	s.Do(commitArrives...)
 	s.Press("8")
 	s.Lacks("n1 runs save-wal")
-	if got := s.M.describe().Text(); !strings.Contains(got, "next step: n1 runs save-wal of Ready #6") {
+	if got := inspect.Describe(s.M.Drawn(), s.M.Viewer.Cursor(s.M.Viewer.Pane())).Text(); !strings.Contains(got, "next step: n1 runs save-wal of Ready #6") {
 		t.Errorf("the newest event is described as:\n%s", got)
 	}
 }

@@ -181,7 +181,7 @@ func TestWrongHTTPAddressesAreRefused(t *testing.T) {
 		"127.0.0.1:65536":     `http: "127.0.0.1:65536" is not an address; write HOST:PORT, like 127.0.0.1:12380`,
 		taken.Addr().String(): "http: n1 cannot listen at " + taken.Addr().String() + ": address already in use; stop the program that uses this port, or give another one",
 	} {
-		_, err := equippedModel(Options{Role: localUser{}, Features: allFeatures, HTTP: address, UsualHTTP: "127.0.0.1:12380"})
+		_, err := withTools(Options{Role: localUser{}, Features: allFeatures, HTTP: address, UsualHTTP: "127.0.0.1:12380"}).Open()
 		if err == nil || err.Error() != want || exitStatus(err) != transcript.ExitWrong {
 			t.Errorf("for the address %s the error is %v, want %s", address, err, want)
 		}

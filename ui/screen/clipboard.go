@@ -87,8 +87,8 @@ func copyAdvice(m *Model) string {
 // paste handles a text that was pasted on the main screen or at the prompt. One line is put into the prompt.
 // Several lines are several commands. Nothing runs before the user has seen it and has pressed a key.
 func (m *Model) paste(k tea.KeyMsg) {
-	text, p := string(k.Runes), (*promptLine)(nil)
-	if p, _ = m.Overlay.(*promptLine); p != nil {
+	text, p := string(k.Runes), (*PromptLine)(nil)
+	if p, _ = m.Overlay.(*PromptLine); p != nil {
 		typed, at := []rune(p.Input.Value()), p.Input.Position()
 		text = string(typed[:at]) + text + string(typed[at:])
 	}
@@ -113,9 +113,9 @@ func (m *Model) takesPastedCommands() bool {
 
 // pastedLink returns the fragment of a link that the user has pasted, unless it is a part of what they type.
 func (m *Model) pastedLink(k tea.KeyMsg) (fragment string, ok bool) {
-	_, fillsForm := m.Overlay.(*form)
-	p, hasPrompt := m.Overlay.(*promptLine)
-	types := fillsForm || hasPrompt && p.Input.Value() != ""
+	box, isTextBox := m.Overlay.(TextBox)
+	p, hasPrompt := m.Overlay.(*PromptLine)
+	types := isTextBox && box.TakesLinks() || hasPrompt && p.Input.Value() != ""
 	if !k.Paste || types || !m.role.Rights().links {
 		return "", false
 	}

@@ -142,7 +142,7 @@ func TestTheCostOfLookingDoesNotDependOnTheSizeOfValues(t *testing.T) {
 				tw.press("esc")
 				tw.press(slices.Repeat(lookingKeys, 3)...)
 				tw.press("/", d.One("put", "key:x"), "enter", "esc")
-				tw.look("no filter", func(m *Model) tea.Msg { return m.clearFilter })
+				tw.look("no filter", func(m *Model) tea.Msg { return m.ClearFilter })
 				for range 10 {
 					if line := d.Line(draw.Looks); !needsAllData(line) {
 						tw.ask(line)
@@ -254,7 +254,7 @@ func timeKeys(b *testing.B, s *screen) {
 				}
 			}
 			s.WaitUntilIdle(msgs)
-			s.M.clearFilter()
+			s.M.ClearFilter()
 			s.runLine("goto newest")
 		}
 	}

@@ -17,6 +17,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/screen/cmdrunner"
+	"raftviz/ui/screen/exit"
 	"raftviz/ui/screen/screentest"
 )
 
@@ -65,8 +66,8 @@ func TestAPanicLeavesAStackTraceAndStatus70(t *testing.T) {
 			defer func() { _ = m.Engine.Close() }()
 			prepare(m)
 			err := runModel(t, m, "x")
-			var exit *ExitError
-			if !errors.As(err, &exit) || exit.Code != 70 || !strings.Contains(err.Error(), name) {
+			var ended *exit.Error
+			if !errors.As(err, &ended) || ended.Code != 70 || !strings.Contains(err.Error(), name) {
 				t.Fatalf("the error is %v, want status 70 and the text %q", err, name)
 			}
 			file := regexp.MustCompile(`\S+raftviz-crash-\S+\.txt`).FindString(err.Error())

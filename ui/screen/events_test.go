@@ -298,7 +298,7 @@ func TestTabCompletesTheNamesOfBranches(t *testing.T) {
 	s.Do("settle", "goto 3", "fork other-way")
 	for line, want := range map[string]string{"branch o": "branch other-way ", "diff m": "diff main ", "diff main o": "diff main other-way "} {
 		s.Press(":", line, "tab")
-		if got := s.M.Overlay.(*promptLine).Input.Value(); got != want {
+		if got := s.M.Overlay.(*PromptLine).Input.Value(); got != want {
 			t.Errorf("tab completes %q to %q, want %q", line, got, want)
 		}
 		s.Press("esc")
@@ -319,7 +319,7 @@ func TestThePromptOffersFiles(t *testing.T) {
 	offered := func(line string) []string {
 		s.M.OpenPrompt(line)
 		var names []string
-		for _, c := range s.M.Overlay.(*promptLine).Choices {
+		for _, c := range s.M.Overlay.(*PromptLine).Choices {
 			names = append(names, strings.TrimPrefix(c.Text, dir+"/"))
 		}
 		return names
@@ -341,7 +341,7 @@ func TestUpRecallsLinesThatBeginWithTheTypedText(t *testing.T) {
 	s := elected(t, 80, 24)
 	s.Do("tick 1", "put x 1", "tick 2", "put y 2", "tick 2")
 	s.Press(":", "tick", "up")
-	p := s.M.Overlay.(*promptLine)
+	p := s.M.Overlay.(*PromptLine)
 	for _, want := range []string{"tick 2", "tick 1", "tick 1"} {
 		if got := p.Input.Value(); got != want {
 			t.Fatalf("up recalls %q, want %q", got, want)

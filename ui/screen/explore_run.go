@@ -302,7 +302,7 @@ func returnToLoop(m *Model) {
 	m.RunThrough(lines, func() {
 		m.Viewer.Restore(run.askedAt.selection)
 		m.Status.ShowNote(run.Result)
-		m.makeRoomForLoop() // the screen can have become smaller
+		m.MakeRoomForLoop() // the screen can have become smaller
 	})
 }
 

@@ -6,13 +6,14 @@ import (
 	"time"
 
 	"raftviz/cluster/labtest"
+	"raftviz/ui/screen/examples"
 )
 
 func TestAnExampleShowsEachCaptionLongEnough(t *testing.T) {
 	for _, name := range labtest.Sample([]string{"figure8", "send-before-save", "raftexample", "raftexample-2020"}, 4) {
 		p := openAtHome(t, 80, 24)
 		p.Press(":examples "+name, "enter")
-		for _, caption := range exampleNamed(name).captions {
+		for _, caption := range examples.Named(name).Captions {
 			if caption == "" {
 				continue
 			}

@@ -15,6 +15,7 @@ import (
 
 	"raftviz/cluster/labtest"
 	"raftviz/ui/frametest"
+	"raftviz/ui/screen/examples"
 	"raftviz/ui/screen/player"
 	"raftviz/ui/screen/screentest"
 )
@@ -299,7 +300,7 @@ func TestThingsToTryWorkAsWritten(t *testing.T) {
 	_, section, _ := strings.Cut(string(page), "## The examples\n\n")
 	paragraphs := strings.Split(section, "\n\n")
 	rows := strings.Split(paragraphs[2], "\n")[2:]
-	if names := regexp.MustCompile("(?m)^\\| `|`, `figure").FindAllString(paragraphs[2], -1); len(names) != len(Examples)-3 {
+	if names := regexp.MustCompile("(?m)^\\| `|`, `figure").FindAllString(paragraphs[2], -1); len(names) != len(examples.All)-3 {
 		t.Fatalf("the table has %d names, want one for each example but the election and the two of raftexample", len(names))
 	}
 	for _, row := range labtest.Sample(rows, 4) {

@@ -7,6 +7,7 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/code/raftexample"
+	"raftviz/ui/screen/complete"
 	"raftviz/ui/screen/screentest"
 )
 
@@ -33,11 +34,11 @@ func TestHelpKnowsTheNamesOfRaftexample(t *testing.T) {
 		s.Press("esc")
 	}
 	for id := range raftexample.All {
-		if !s.M.tools.take(s.M, Input{Way: ByPrompt, Lines: []command.Line{command.Read(HelpWord + id.Name)}}) {
+		if !s.M.tools.take(s.M, Input{Way: ByPrompt, Lines: []command.Line{command.Read(complete.Help + id.Name)}}) {
 			t.Errorf("help does not know %s", id.Name)
 		}
 	}
-	if got := helpWords("help publish", "publish"); !slices.Equal(got, []string{"publishSnapshot", "publishEntries"}) {
+	if got := complete.HelpTopics("help publish", "publish"); !slices.Equal(got, []string{"publishSnapshot", "publishEntries"}) {
 		t.Errorf("help publish is completed by %q", got)
 	}
 }

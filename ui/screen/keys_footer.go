@@ -157,7 +157,7 @@ func (b *Binding) isInBottomLine(m *Model) bool {
 // rank returns the rank of a key's hint. The key for a tick leaves the front to the keys of another view,
 // unless the user goes by ticks. On a narrow screen, the key that restarts leaves it too, because the node's box names that key.
 func (b *Binding) rank(m *Model) rank {
-	if r, ok := ranksInTable[b.ID]; ok && b.hint.rank != unranked && isInTable(m) {
+	if r, ok := ranksInTable[b.ID]; ok && b.hint.rank != unranked && IsInTable(m) {
 		return r
 	}
 	isUrgentPlay := b.ID == keyaction.Play && b.hint.rank == urgent

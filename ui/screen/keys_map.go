@@ -113,8 +113,8 @@ func (km *Keymap) ActionIn(p KeyPlace, k tea.KeyMsg) keyaction.ID {
 // KeyText translates a text of the table of keys.
 func (km *Keymap) KeyText(text string) string { return km.language.Within("key", text) }
 
-// placeHints returns the keys of an overlay for the bottom line.
-func (km *Keymap) placeHints(p KeyPlace) []frame.Hint {
+// PlaceHints returns the keys of an overlay for the bottom line.
+func (km *Keymap) PlaceHints(p KeyPlace) []frame.Hint {
 	var hints []frame.Hint
 	for _, b := range km.keys {
 		if b.Place == p && b.hint.rank == usual {

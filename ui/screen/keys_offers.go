@@ -312,14 +312,10 @@ func WhyNoOlder(m *Model) string {
 func WhyNoNewer(m *Model) string { return Unless(m.Viewer.Past(), m.T("this is the newest step")) }
 
 func whyNoViolation(m *Model) string {
-	if found := m.lookups.shownVerdict(&m.Viewer); found != nil && len(found.Violations) > 0 {
+	if found := m.Lookups.Verdict(&m.Viewer); found != nil && len(found.Violations) > 0 {
 		return Unless(violation(&m.Viewer) != nil, m.T("a read is wrong; :check explains it"))
 	}
 	return Unless(violation(&m.Viewer) != nil, m.T("no property is violated"))
-}
-
-func WhyNoLines(m *Model) string {
-	return Unless(m.Viewer.RecordsLines(), m.T("these nodes do not record their lines"))
 }
 
 // WorksHere reports false if the command of a key or of a menu does not work with the user's program. Of a line that is not

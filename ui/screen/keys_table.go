@@ -10,7 +10,9 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/screen/complete"
 	"raftviz/ui/screen/keyaction"
+	"raftviz/ui/screen/seek"
 	"raftviz/walkthrough"
 )
 
@@ -43,21 +45,21 @@ func keyTable() []Binding {
 			{ID: keyaction.Stage, key: "s", Does: "stage", more: "run the next stage of the node's Ready", Line: "stage N",
 				why: []Reason{WhyNoChange, whyNoReady}, offeredIf: canRunStage, Taps: Taps{OfNode: 4},
 				recorded: KeyTexts{Does: "stage", More: "look at the node's next stage", Line: "goto STEP"},
-				replay:   toNext(runsStage, "no later stage of %v was recorded", "stage N")},
+				replay:   toNext(seek.RunsStage, "no later stage of %v was recorded", "stage N")},
 			{ID: keyaction.Ready, key: "r", Does: "ready", more: "run all stages of the node's Ready", Line: "ready N",
 				why: []Reason{WhyNoChange, whyNoReady}, offeredIf: canRunStage, Taps: Taps{OfNode: 5},
 				recorded: KeyTexts{Does: "ready", More: "look at the end of the node's next Ready", Line: "goto STEP"},
-				replay:   toNext(endsReady, "no later Ready of %v was recorded", "ready N")},
+				replay:   toNext(seek.EndsReady, "no later Ready of %v was recorded", "ready N")},
 			{ID: keyaction.Tick, key: "t", Does: "tick", more: "tick only the selected node; its Ready waits", Line: "tick N",
 				why: []Reason{WhyNoChange, whyNotUp}, offeredIf: canTick, Taps: Taps{OfNode: 7},
 				recorded: KeyTexts{Does: "tick", More: "look at the node's next tick", Line: "goto STEP"},
-				replay:   toNext(isTick, "no later tick of %v was recorded", "tick N")},
+				replay:   toNext(seek.IsTick, "no later tick of %v was recorded", "tick N")},
 			{ID: keyaction.TickAll, key: "T", Does: "tick all", more: "tick every node once; the Readies wait", Line: "tick all",
 				Do: tickAll, why: []Reason{WhyNoChange}, offeredIf: canTickAll, Taps: Taps{OfCluster: 2}},
 			{ID: keyaction.Settle, key: "S", Does: "settle", more: "run without ticks until nothing is pending", Line: "settle",
 				why: []Reason{WhyNoChange}, hint: whenIdle, Taps: Taps{OfCluster: 1, OfNode: 6}},
 			{ID: keyaction.Until, key: "U", Does: "until …", more: "run until a condition holds", Line: "until COND",
-				Do: PromptWith(untilLeader), why: []Reason{WhyNoChange}},
+				Do: PromptWith(complete.UntilLeader), why: []Reason{WhyNoChange}},
 		}),
 		group("messages", []Binding{
 			{ID: keyaction.Deliver, key: "d", Does: "deliver", more: "deliver the selected message", Line: "deliver #ID",
@@ -69,7 +71,7 @@ func keyTable() []Binding {
 		}),
 		group("clients, members and faults", []Binding{
 			{ID: keyaction.Put, key: "p", Does: "put", more: "propose a new value for a key", Line: "put KEY VALUE",
-				Do: openPut, why: []Reason{whyNoPut}, offeredIf: canPut, hint: always, Taps: Taps{OfCluster: 3, OfNode: 8}},
+				Do: needsTool, why: []Reason{whyNoPut}, offeredIf: canPut, hint: always, Taps: Taps{OfCluster: 3, OfNode: 8}},
 			{ID: keyaction.Get, key: "g", Does: "get …", more: "read a key on the selected node", Line: "get KEY",
 				Do: needsTool, why: []Reason{WhyNoChange, whyNotUp}, Taps: Taps{OfNode: 9}},
 			{ID: keyaction.Campaign, key: "e", Does: "campaign", more: "make the node start an election", Line: "campaign N",
@@ -100,12 +102,12 @@ func keyTable() []Binding {
 			{ID: keyaction.Zoom, key: "z", Does: "zoom", more: "show only the pane in focus, or all panes", Synonyms: "maximize full",
 				Do: toggleZoom, Taps: Taps{OfView: 7}},
 			{ID: keyaction.Source, key: "V", Does: "source", more: "open the function that the marked line of the Ready loop calls, or go back", Synonyms: "code", Do: toggleSource, Taps: Taps{OfView: 8}},
-			{ID: keyaction.Unfold, key: "O", Does: "unfold", more: "unfold heartbeats and messages, or fold again", Do: toggleFolds, Taps: Taps{OfView: 9}},
+			{ID: keyaction.Unfold, key: "O", Does: "unfold", more: "unfold heartbeats and messages, or fold again", Do: ToggleFolds, Taps: Taps{OfView: 9}},
 		}),
 		group("selecting", []Binding{
 			{ID: keyaction.NextPane, key: "w", Does: "next pane", Do: moveFocus(1)},
 			{ID: keyaction.PreviousPane, key: "W", Does: "previous pane", Do: moveFocus(-1)},
-			{ID: keyaction.Down, key: "down j", Does: "move down in the pane in focus", Do: move(1), hint: hint{urgent, isInTable}},
+			{ID: keyaction.Down, key: "down j", Does: "move down in the pane in focus", Do: move(1), hint: hint{urgent, IsInTable}},
 			{ID: keyaction.Up, key: "up k", Does: "move up", Do: move(-1)},
 			{ID: keyaction.PageDown, key: "pgdown ctrl+d", Does: "move down by 10", Do: move(10)},
 			{ID: keyaction.PageUp, key: "pgup ctrl+u", Does: "move up by 10", Do: move(-10)},
@@ -118,10 +120,10 @@ func keyTable() []Binding {
 			{ID: keyaction.NextNode, key: "tab l", Label: "tab", Does: "next node", more: "select the next node; l does the same", Do: moveNode(1), hint: always},
 			{ID: keyaction.PreviousNode, key: "shift+tab h", Does: "previous node", Do: moveNode(-1)},
 			{ID: keyaction.Inspect, key: "enter", Does: "inspect", more: "show all details of the selected item",
-				Do: openSelected, hint: hint{front, func(m *Model) bool { return m.Viewer.HasSelected() || isInTable(m) }}, Taps: Taps{OfNode: 13}},
+				Do: openSelected, hint: hint{front, func(m *Model) bool { return m.Viewer.HasSelected() || IsInTable(m) }}, Taps: Taps{OfNode: 13}},
 			{ID: keyaction.ExactReady, key: "i", Does: "exact Ready", more: "show or hide the Ready as raft returns it", Synonyms: "rd struct fields",
 				Do: toggleExact, why: []Reason{whyNoReadies}, Taps: Taps{OfView: 12}},
-			{ID: keyaction.Copy, key: "y", Does: "copy", more: "copy the item to the clipboard", Do: CopySelected},
+			{ID: keyaction.Copy, key: "y", Does: "copy", more: "copy the item to the clipboard", Do: needsTool},
 			{ID: keyaction.WholeCaption, key: `"`, Does: "show the whole caption", Do: openCaption},
 			{ID: keyaction.FollowNode, key: "0", Does: "pin", more: "keep the node selected, or follow the node that acts again", Synonyms: "unpin",
 				Do: togglePin, Taps: Taps{OfView: 11}},
@@ -133,7 +135,7 @@ func keyTable() []Binding {
 				Do: toMatch(1), why: []Reason{WhyBusy, whyNoMatch(1)}, hint: onMatches},
 			{ID: keyaction.MatchBefore, key: "N", Does: "previous match", more: "go to the previous step that matches", Line: "goto STEP",
 				Do: toMatch(-1), why: []Reason{WhyBusy, whyNoMatch(-1)}, hint: onMatches},
-			{ID: keyaction.Follow, key: "F", Does: "follow", more: "filter by the selected item, or show all", Do: toggleFollow, hint: onEvents},
+			{ID: keyaction.Follow, key: "F", Does: "follow", more: "filter by the selected item, or show all", Do: needsTool, hint: onEvents},
 			{ID: keyaction.RaftLog, key: "v", Does: "show or hide raft's log messages", Do: toggleRaftLog, Taps: Taps{OfView: 10}},
 		}),
 		group("going back", []Binding{
@@ -154,13 +156,13 @@ func keyTable() []Binding {
 			{ID: keyaction.GoThere, key: "o", Does: "go there", more: "look at the step of the selected item", Line: "goto STEP",
 				Do: lookAtSelected, why: []Reason{WhyBusy, whyNoSelectedStep}, hint: onSelected, overlayButton: true},
 			{ID: keyaction.BackOverAStage, key: "alt+s", Does: "back over a stage", more: "look at the step before the last stage", Line: "goto STEP",
-				Do: backOver(stages), why: []Reason{WhyBusy, whyNone(stages)}},
+				Do: backOver(seek.Stages), why: []Reason{WhyBusy, whyNone(seek.Stages)}},
 			{ID: keyaction.BackOverAReady, key: "alt+r", Does: "back over a Ready", more: "look at the step before the last Ready", Line: "goto STEP",
-				Do: backOver(readies), why: []Reason{WhyBusy, whyNone(readies)}},
+				Do: backOver(seek.Readies), why: []Reason{WhyBusy, whyNone(seek.Readies)}},
 			{ID: keyaction.BackOverAMessage, key: "alt+d", Does: "back over a message", more: "look at the step before the last delivery", Line: "goto STEP",
-				Do: backOver(deliveries), why: []Reason{WhyBusy, whyNone(deliveries)}},
+				Do: backOver(seek.Deliveries), why: []Reason{WhyBusy, whyNone(seek.Deliveries)}},
 			{ID: keyaction.BackOverATick, key: "alt+t", Does: "back over a tick", more: "look at the step before the last tick", Line: "goto STEP",
-				Do: backOver(rounds), why: []Reason{WhyBusy, whyNone(rounds)}},
+				Do: backOver(seek.Rounds), why: []Reason{WhyBusy, whyNone(seek.Rounds)}},
 			{ID: keyaction.Undo, key: "u", Does: "undo", more: "take back the last command", Line: "undo",
 				Do: func(m *Model) { Undo(m, func() {}) }, why: []Reason{whyFixed, WhyBusy}, offeredIf: canUndo, hint: whenPaused, Taps: Taps{OfCluster: 4},
 				notInLive: "a live cluster cannot be undone, because its steps cannot be repeated"},
@@ -298,10 +300,10 @@ func overlayKeys() []Binding {
 		{ID: keyaction.SearchKeep, Place: inSearch, key: "enter", Does: "done", hint: always},
 		{ID: keyaction.SearchCancel, Place: inSearch, key: "esc", Does: "cancel", hint: always, overlayButton: true},
 
-		{ID: keyaction.FormEnter, Place: inForm, key: "enter", Does: "next field, then put", hint: always, overlayButton: true},
-		{ID: keyaction.FormNextField, Place: inForm, key: "tab down", Does: "next field", hint: always},
-		{ID: keyaction.FormPreviousField, Place: inForm, key: "shift+tab up", Does: "previous field"},
-		{ID: keyaction.FormClose, Place: inForm, key: "esc", Does: "close", hint: always, overlayButton: true},
+		{ID: keyaction.FormEnter, Place: InForm, key: "enter", Does: "next field, then put", hint: always, overlayButton: true},
+		{ID: keyaction.FormNextField, Place: InForm, key: "tab down", Does: "next field", hint: always},
+		{ID: keyaction.FormPreviousField, Place: InForm, key: "shift+tab up", Does: "previous field"},
+		{ID: keyaction.FormClose, Place: InForm, key: "esc", Does: "close", hint: always, overlayButton: true},
 
 		{ID: keyaction.PromptRun, Place: inPrompt, key: "enter", Does: "run", hint: always, overlayButton: true},
 		{ID: keyaction.PromptComplete, Place: inPrompt, key: "tab", Does: "complete", hint: always},
@@ -317,24 +319,6 @@ func overlayKeys() []Binding {
 	}
 }
 
-// walkKeys returns the keys that only a user's program has.
-func walkKeys() []Binding {
-	rows := []Binding{
-		{ID: keyaction.NextLine, key: "J", Does: "line", more: "show the node's next line, also in a call or another goroutine", Synonyms: "walk into debugger",
-			Do: needsTool},
-		{ID: keyaction.PreviousLine, key: "K", Does: "back", more: "show the node's previous line", Do: needsTool},
-		{ID: keyaction.StepOver, key: "X", Does: "over", more: "go to the next line of this function, over its calls", Do: needsTool},
-		{ID: keyaction.StepOut, key: "E", Does: "out", more: "go out of this function, to its caller", Synonyms: "return finish", Do: needsTool},
-		{ID: keyaction.FollowSend, key: "Y", Does: "follow", more: "go from a send on a channel to its receiver, or back",
-			Do: needsTool, caption: func(m *Model) string { return m.Within("send", "follow") }},
-		{ID: keyaction.Calls, key: "L", Does: "calls", more: "list the calls and the functions, and go to one; or type :FILE:LINE", Do: needsTool},
-	}
-	for i := range rows {
-		rows[i].Place, rows[i].why, rows[i].yields = InProgram, []Reason{WhyNoLines}, true
-	}
-	return rows
-}
-
 // loopKeys returns the keys that work while a line of the code pane is selected. They come before those of the main screen.
 func loopKeys() []Binding {
 	changes := []Reason{WhyNoChange, whyLoopIsFixed}
@@ -342,11 +326,11 @@ func loopKeys() []Binding {
 		{ID: keyaction.WhatBreaks, key: "!", Does: "what breaks?", more: "search for a run in which this loop does harm", Line: WhatBreaksLine,
 			Do: needsTool, why: []Reason{WhyNoChange, whyNothingToSearch}, button: "what breaks?"},
 		{ID: keyaction.SwitchCall, key: "x", Does: "on / off", more: "switch the call off, or on again", Line: "loop all …",
-			Do: changeCall(switchCall), why: changes, button: "on / off"},
+			Do: needsTool, why: changes, button: "on / off"},
 		{ID: keyaction.EarlierCall, key: "- shift+up", Does: "earlier", more: "move the call up", Line: "loop all …",
-			Do: changeCall(moveCall(-1)), why: changes, button: "earlier"},
+			Do: needsTool, why: changes, button: "earlier"},
 		{ID: keyaction.LaterCall, key: "+ = shift+down", Does: "later", more: "move the call down", Line: "loop all …",
-			Do: changeCall(moveCall(1)), why: changes, button: "later"},
+			Do: needsTool, why: changes, button: "later"},
 	}
 	for i := range rows {
 		rows[i].Place = inLoop

@@ -66,8 +66,8 @@ func (m *Model) waitingNote() string {
 }
 
 // commandPrompt returns the prompt for commands if it is open, else nil.
-func (m *Model) commandPrompt() *promptLine {
-	if p, ok := m.Overlay.(*promptLine); ok && p.place == inPrompt {
+func (m *Model) commandPrompt() *PromptLine {
+	if p, ok := m.Overlay.(*PromptLine); ok && p.place == inPrompt {
 		return p
 	}
 	return nil
@@ -75,7 +75,7 @@ func (m *Model) commandPrompt() *promptLine {
 
 // keepPrompt opens p again if a dialog has replaced it while the user was typing. The dialog comes when p closes. p is the
 // prompt that was open before msg, nil for none.
-func (m *Model) keepPrompt(p *promptLine, msg tea.Msg) {
+func (m *Model) keepPrompt(p *PromptLine, msg tea.Msg) {
 	switch msg.(type) {
 	case tea.KeyMsg, tea.MouseMsg, buttonPress:
 		return // the user has closed the prompt

@@ -11,6 +11,7 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
+	"raftviz/ui/screen/examples"
 	"raftviz/ui/screen/screentest"
 )
 
@@ -122,7 +123,7 @@ func TestOnlySoManyLinesWait(t *testing.T) {
 
 func TestWaitingLinesRunOnTheScreenThatALineOpens(t *testing.T) {
 	s, end := holding(t, "settle")
-	s.pressAhead(":examples "+exampleNames()[0], "enter", ":note there", "enter", ":note hal")
+	s.pressAhead(":examples "+examples.Names()[0], "enter", ":note there", "enter", ":note hal")
 	end()
 	all := &Screens{open: []*Model{s.M}, size: tea.WindowSizeMsg{Width: 80, Height: 24}}
 	_, cmd := all.Update(nil)

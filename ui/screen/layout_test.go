@@ -12,6 +12,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/scene"
+	"raftviz/ui/screen/examples"
 )
 
 // placesOnScreen returns the layout as the user sees it. The remarks are rows of the network, and the box of a tick can have the
@@ -131,7 +132,7 @@ func TestTheTimersBesideTheReadySayWhatATickHasDone(t *testing.T) {
 
 func TestTheCaptionsOfTheExamplesAreWholeAt80x24(t *testing.T) {
 	const maxFrames = 150 // some examples never end
-	for _, e := range labtest.Sample(Examples, 5) {
+	for _, e := range labtest.Sample(examples.All, 5) {
 		p := openAtHome(t, 80, 24)
 		p.Press(":examples "+e.Name, "enter")
 		for range maxFrames {

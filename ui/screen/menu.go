@@ -264,7 +264,7 @@ func (me *Menu) Scroll(m *Model, by int) {
 func (me *Menu) Show(m *Model, f *frame.Frame) {
 	items := me.shownItems(m)
 	at := me.Selected(items)
-	d := &frame.Dialog{Title: me.Title, Chosen: at, Note: items[at].About, Keys: m.Keys.placeHints(InMenu)}
+	d := &frame.Dialog{Title: me.Title, Chosen: at, Note: items[at].About, Keys: m.Keys.PlaceHints(InMenu)}
 	if me.AboutNode {
 		d.Keys = append(d.Keys, frame.Hint{Key: m.Keys.Of(keyaction.MenuPreviousNode) + " " + m.Keys.Of(keyaction.MenuNextNode), Does: m.Within("key", "other node"), Action: keyaction.MenuNextNode.Name()})
 	}
@@ -325,8 +325,8 @@ func (m *Model) CanRunFirst(o offer.Obstacle) bool {
 	return isAllowed && canStep(m) && !m.needsRestart() && !m.needsHealing()
 }
 
-// runFirst runs the cluster until a leader is ready, and then makes a request. The selected node and the size of the steps stay.
-func (m *Model) runFirst(request Action) {
+// RunFirst runs the cluster until a leader is ready, and then makes a request. The selected node and the size of the steps stay.
+func (m *Model) RunFirst(request Action) {
 	selected, byTicks, before := m.Viewer.Selected(), m.Viewer.ByTicks(), m.Viewer.At()
 	m.Begin(untilLeaderIsReady(m), func(out Outcome) {
 		switch {
@@ -373,7 +373,7 @@ func (m *Model) failBeforeRequest(out Outcome) {
 func (me *Menu) ChooseAfterRun(m *Model) {
 	m.Overlay = nil
 	m.InTurn(func(m *Model) {
-		m.runFirst(func(m *Model) {
+		m.RunFirst(func(m *Model) {
 			m.Overlay = me
 			me.chooseNow(m, me.Selected(me.shownItems(m)))
 		})

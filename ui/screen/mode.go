@@ -28,7 +28,7 @@ type Mode interface {
 	Traits() Traits
 	// Start supplies the mode's keys, and runs the first lines. There is at least one.
 	Start(m *Model, lines []string)
-	// Update is called after each message. It provides what the view needs besides the steps: see lookups.
+	// Update is called after each message. It provides what the view needs besides the steps: see package lookup.
 	Update(m *Model, msg tea.Msg)
 	// Show adds the mode's part to a frame.
 	Show(m *Model, f *frame.Frame)
@@ -159,8 +159,8 @@ func (m *Model) Away() bool { return m.mode.WayBack(m) != nil }
 // HasLesson reports whether the screen shows the text of a lesson, with its own keys.
 func (m *Model) HasLesson() bool { return m.mode.Lesson() != nil }
 
-// arrived reports whether the mode has run the commands that lead to its place.
-func (m *Model) arrived() bool { return !m.HasLesson() || !m.mode.Lesson().Running }
+// Arrived reports whether the mode has run the commands that lead to its place.
+func (m *Model) Arrived() bool { return !m.HasLesson() || !m.mode.Lesson().Running }
 
 // labMode is a cluster in virtual time, which makes steps when the user asks for them.
 type labMode struct {
@@ -185,7 +185,15 @@ func (labMode) Start(m *Model, lines []string) {
 	})
 }
 
-func (labMode) Update(m *Model, _ tea.Msg) { m.lookups.lookUp(m) }
+func (labMode) Update(m *Model, _ tea.Msg) {
+	if m.Busy() {
+		return
+	}
+	lingers := m.mode.Traits().Lingers && m.Viewer.Past()
+	if look := m.Lookups.Next(&m.Viewer, m.Engine, !lingers && (m.Player.On() || m.Viewer.ClusterRuns())); look != nil {
+		m.Async(func() tea.Msg { return look() })
+	}
+}
 
 func (labMode) Show(*Model, *frame.Frame) {}
 

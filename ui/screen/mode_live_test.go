@@ -175,7 +175,7 @@ func TestFilesOfALiveClusterAreShown(t *testing.T) {
 	fl.Press(":put x 1", "enter")
 	fl.WaitFor(" x=1  ")
 	m := fl.quitLive()
-	if d := m.lookups.shownDisk(&m.Viewer); d == nil || d.Err != nil || len(d.Listing.Segments) == 0 {
+	if d := m.Lookups.Disk(&m.Viewer); d == nil || d.Err != nil || len(d.Listing.Segments) == 0 {
 		t.Errorf("the known files are %+v, want at least one WAL segment", d)
 	}
 }
@@ -188,7 +188,7 @@ func TestALiveClusterShowsTheFilesOfAnEarlierStep(t *testing.T) {
 	fl.Press(":goto 0", "enter")
 	fl.WaitFor("as of step 0 ")
 	m := fl.quitLive()
-	if d := m.lookups.shownDisk(&m.Viewer); d == nil || d.Err != nil || d.Step != 0 || !d.Listing.Killed.Empty() {
+	if d := m.Lookups.Disk(&m.Viewer); d == nil || d.Err != nil || d.Step != 0 || !d.Listing.Killed.Empty() {
 		t.Errorf("the known files are %+v, want those of step 0, without entries", d)
 	}
 }

@@ -14,12 +14,15 @@ import (
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
+	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/caption/story"
 	"raftviz/ui/internal/caption/subject"
+	"raftviz/ui/internal/link"
 	"raftviz/ui/internal/pane/offer"
 	"raftviz/ui/internal/views/faultrow"
 	"raftviz/ui/screen/cmdrunner"
+	"raftviz/ui/screen/examples"
 	"raftviz/ui/screen/keyaction"
 	"raftviz/ui/screen/player"
 )
@@ -28,7 +31,7 @@ import (
 type narrator struct {
 	labMode
 	// example is nil if the user steps by hand. script has its lines.
-	example *Example
+	example *examples.Example
 	script  []string
 	// guides is set for a lab from the home screen. It plays quickly up to the first election, and pauses at the end of each part
 	// of the story. Other labs play on, because their clients may wait.
@@ -56,7 +59,7 @@ type narrator struct {
 func (n *narrator) Traits() Traits {
 	t := n.labMode.Traits()
 	t.Narrated, t.Reopens, t.ByHand = true, n.example != nil, n.example == nil && n.guides
-	if n.example != nil && n.example != &Examples[0] { // after the election, users go on with its cluster
+	if n.example != nil && n.example != &examples.All[0] { // after the election, users go on with its cluster
 		t.Back = say.Word("Back to the example")
 	}
 	return t
@@ -75,7 +78,7 @@ func (n *narrator) Start(m *Model, lines []string) {
 	case n.example == nil:
 		n.labMode.Start(m, lines)
 	default:
-		n.run(m, n.example.scriptOn(m.raft).Lines)
+		n.run(m, n.example.ScriptOn(m.raft).Lines)
 	}
 }
 
@@ -88,10 +91,10 @@ func (n *narrator) run(m *Model, lines []script.Line) {
 	if len(lines) == 0 {
 		m.Begin(fmt.Sprintf("goto %d", n.ends[0]), func(Outcome) {
 			e := n.example
-			n.lab, m.Player.Speed = m.Viewer.Lab(), e.playSpeed()
+			n.lab, m.Player.Speed = m.Viewer.Lab(), e.PlaySpeed()
 			m.Viewer.SetView(e.View)
-			n.paused = n.paused || e.speed == byTicks
-			m.Viewer.ShowTicks(e.speed == byTicks)
+			n.paused = n.paused || e.GoesByTicks()
+			m.Viewer.ShowTicks(e.GoesByTicks())
 			m.MarkAllSaved()
 			if n.paused {
 				m.Status.Clear()
@@ -125,10 +128,10 @@ func (n *narrator) caption(lab *cluster.Lab, at int) say.Word {
 	if ends && i == len(n.ends)-1 {
 		i++
 	}
-	if i >= len(n.example.captions) {
+	if i >= len(n.example.Captions) {
 		return ""
 	}
-	return n.example.captions[i]
+	return n.example.Captions[i]
 }
 
 // columnTime is the time for reading one column of text, at the speed with which an example begins.
@@ -162,8 +165,8 @@ func (n *narrator) PlayNext(m *Model) {
 // readingTime returns how long the player waits at a new sentence. Until the first example has its leader, it goes on
 // while the user reads the second half: those sentences stay for several steps.
 func (n *narrator) readingTime(m *Model) time.Duration {
-	whole := columnTime * time.Duration(grid.Width(m.Status.Current().Note)*int(n.example.playSpeed())/int(m.Player.Speed))
-	if n.example == &Examples[0] && m.Viewer.View().Leader() == 0 {
+	whole := columnTime * time.Duration(grid.Width(m.Status.Current().Note)*int(n.example.PlaySpeed())/int(m.Player.Speed))
+	if n.example == &examples.All[0] && m.Viewer.View().Leader() == 0 {
 		return whole / 2
 	}
 	return whole
@@ -230,7 +233,7 @@ func (n *narrator) Tell(m *Model, before int) {
 	switch c.Topic {
 	case subject.Tick:
 		advice = n.adviseAfterTick(m, now.Ended)
-		if own != "" && n.example.speed == byTicks {
+		if own != "" && n.example.GoesByTicks() {
 			m.Status.Explain(subject.Sentences(own, tickAdvice(m)))
 			return
 		}
@@ -466,3 +469,56 @@ func offersSnapshot(m *Model) bool {
 
 // Narrator returns the mode of a lab outside a lesson.
 func Narrator() Mode { return &narrator{} }
+
+func (n *narrator) Place(m *Model) (string, link.Link) {
+	if n.example == nil {
+		return n.labMode.Place(m)
+	}
+	return m.Say(n.example.Title), n.example.Link()
+}
+
+// Share copies the link to the example, unless the user has given commands of their own.
+func (n *narrator) Share(m *Model) (SharedLink, error) {
+	s, err := n.labMode.Share(m)
+	if err != nil || n.example == nil || m.choseNewerRaft() { // the link to an example has no version
+		return s, err
+	}
+	whole := n.example.Link()
+	if m.HasWork() {
+		s.After = m.T("This link plays the example from its beginning:") + "\n" + m.addressOf(whole)
+		return s, nil
+	}
+	return SharedLink{Link: whole, After: m.T("This link shows the present step instead:") + "\n" + m.addressOf(s.Link)}, nil
+}
+
+// FormatLines returns the command of each line as text.
+func FormatLines(lines []script.Line) []string {
+	return say.Each(lines, func(l script.Line) string { return l.Command.String() })
+}
+
+// ShowExample returns the action that opens an example above the current screen.
+func ShowExample(name string) Action {
+	return func(m *Model) { m.Open(Options{example: examples.Named(name)}) }
+}
+
+// tours reports whether the screen shows a step of a tour. esc then stays at this step and in the view inside.
+func (n *narrator) tours(m *Model) bool {
+	hasRun := n.lab != nil && m.Viewer.Lab() == n.lab
+	return hasRun && n.example.View == frame.InsidePage.String() && m.Viewer.At() <= n.ends[len(n.ends)-1]
+}
+
+func (n *narrator) WayBack(m *Model) Action {
+	if n.tours(m) {
+		return nil
+	}
+	return n.labMode.WayBack(m)
+}
+
+func (n *narrator) Escape(m *Model) {
+	if !n.tours(m) {
+		n.labMode.Escape(m)
+		return
+	}
+	m.Viewer.SetPage(frame.InsidePage)
+	focusMainPane(m)
+}

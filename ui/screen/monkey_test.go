@@ -162,9 +162,10 @@ func (c *coverage) check(t *testing.T) {
 	for p := range frame.Pages {
 		want = append(want, "view "+p.String())
 	}
-	for _, o := range []Overlay{nil, &promptLine{}, &Menu{}, &form{}, &Pager{}} {
+	for _, o := range []Overlay{nil, &PromptLine{}, &Menu{}, &Pager{}} {
 		want = append(want, fmt.Sprintf("overlay %T", o))
 	}
+	want = append(want, "overlay *menus.form")
 	for _, state := range want {
 		if c.count[state] == 0 {
 			t.Errorf("no monkey has reached this state: %s", state)

@@ -5,10 +5,8 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"raftviz/cluster/view"
 	"raftviz/ui/config"
 	"raftviz/ui/frame"
-	"raftviz/ui/grid"
 )
 
 // wheelRows is the number of rows for one notch of the wheel.
@@ -29,9 +27,10 @@ func (m *Model) mouse(e tea.MouseMsg) {
 		m.click(e.X, e.Y)
 	case e.Button == tea.MouseButtonLeft && e.Action == tea.MouseActionMotion && m.Overlay == nil:
 		m.drag(e.X)
-		m.editor.Target = m.dropTarget(e.X, e.Y)
+		m.tools.point(m, ByDrag, nil, e.X, e.Y)
 	case e.Action == tea.MouseActionRelease:
-		m.release(e.X, e.Y)
+		m.tools.point(m, ByRelease, nil, e.X, e.Y)
+		m.dragged = nil
 	}
 }
 
@@ -103,7 +102,7 @@ func (m *Model) click(x, y int) {
 	f := m.Drawn()
 	s := f.HitAt(x, y)
 	switch {
-	case m.appearance.touch && offersActions(m, s, x, y):
+	case m.appearance.touch && m.tools.point(m, ByTap, s, x, y):
 	case s == nil && m.Layout().Curl.Contains(x, y): // a drag would not select it, because the screen gets the mouse
 		m.CopyText(f.Curl)
 	case s == nil:
@@ -134,26 +133,15 @@ func (m *Model) click(x, y int) {
 // clickItem selects an item of a pane, or opens it if it is selected already.
 func (m *Model) clickItem(f *frame.Frame, s *frame.HitArea, x, y int) {
 	again := m.Viewer.Pane() == s.Pane && m.Viewer.Cursor(s.Pane) == s.Item
-	m.holdRows(f, s.Item)
+	m.HoldRows(f, s.Item)
 	if isOfReady := s.Pane == frame.FieldsPane && s.Item.Kind != frame.Node; isOfReady && !m.Viewer.HasExact() {
 		m.Viewer.ShowTicks(false)
 	}
 	m.Viewer.Focus(s.Pane)
 	m.choose(s.Pane, s.Item)
-	if m.hasLoopKeys() && callOf(s.Item) != view.NoStage { // the user may drag it, or has missed a row with a finger
-		m.draggedRow, m.editor.Held = y, true
-	} else if again && (!m.mode.AwaitsMove(m) || !offersActions(m, s, x, y)) {
+	if !m.tools.point(m, ByPress, s, x, y) && again && (!m.mode.AwaitsMove(m) || !m.tools.point(m, ByTap, s, x, y)) {
 		openSelected(m)
 	}
-}
-
-// release ends a drag.
-func (m *Model) release(x, y int) {
-	if target := m.dropTarget(x, y); target != view.NoStage {
-		dropCall(m, target)
-	}
-	m.dragged, m.draggedRow = nil, 0
-	m.editor.Held, m.editor.Target = false, view.NoStage
 }
 
 // drag goes to the step at a column of the timeline, unless a command runs.
@@ -168,15 +156,6 @@ func (m *Model) drag(x int) {
 		}
 	}
 	if step = min(max(step, m.Drawn().Oldest), m.Viewer.Newest()); step != m.Viewer.At() {
-		m.lookAt(step)
+		m.LookAt(step)
 	}
-}
-
-// offersActions lets a tool open the actions at a cell, and reports whether one has. s is the area there, nil for none.
-func offersActions(m *Model, s *frame.HitArea, x, y int) bool {
-	tap := frame.HitArea{Rect: grid.Rect{X: x, Y: y, W: 1, H: 1}}
-	if s != nil {
-		tap.Item = s.Item
-	}
-	return m.tools.take(m, Input{Way: ByTap, Tap: tap})
 }

@@ -74,12 +74,12 @@ func TestTheMouseChoosesACompletion(t *testing.T) {
 	s := open(t, 80, 24)
 	s.Press(":", "de")
 	s.Click("deliver")
-	if got := s.M.Overlay.(*promptLine).Input.Value(); got != "deliver " {
+	if got := s.M.Overlay.(*PromptLine).Input.Value(); got != "deliver " {
 		t.Errorf("the line is %q, want the completed command", got)
 	}
 	s.Press("esc", ":", "c")
 	s.Wheel(tea.MouseButtonWheelDown, 3)
-	p := s.M.Overlay.(*promptLine)
+	p := s.M.Overlay.(*PromptLine)
 	s.Wheel(tea.MouseButtonWheelUp, 1)
 	if p.Chosen != 1 || p.Input.Value() != p.Choices[1].Text {
 		t.Errorf("choice %d is selected and the line is %q, want choice 1 and its text", p.Chosen, p.Input.Value())

@@ -11,6 +11,7 @@ import (
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 	"raftviz/ui/config"
+	"raftviz/ui/screen/complete"
 	"raftviz/ui/screen/player"
 )
 
@@ -171,7 +172,7 @@ func TestTheShortWordsOfDelveAndVimRunTheirCommands(t *testing.T) {
 func TestAShortWordHidesNoCommand(t *testing.T) {
 	sh := NewShell(open(t, 80, 24).M)
 	isKnown := func(word string) bool { return command.Find(word) != nil || sh.WordOf(word) != nil }
-	for short, whole := range shortWords {
+	for short, whole := range complete.ShortWords {
 		if isKnown(short) || !isKnown(whole) {
 			t.Errorf("%s is a command, or %s is none", short, whole)
 		}

@@ -18,6 +18,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/link"
 	"raftviz/ui/screen/cmdrunner"
+	"raftviz/ui/screen/examples"
 	"raftviz/walkthrough"
 )
 
@@ -95,10 +96,10 @@ func openLink(m *Model, fragment string) {
 			})
 			return o, badLink(m, err)
 		})
-	case exampleNamed(l.Example) == nil:
+	case examples.Named(l.Example) == nil:
 		err = say.Errorf("there is no example %.30q", l.Example)
 	default:
-		m.Open(Options{example: exampleNamed(l.Example), paused: m.appearance.NoMotion})
+		m.Open(Options{example: examples.Named(l.Example), paused: m.appearance.NoMotion})
 	}
 	if err != nil {
 		m.Status.ShowError(m.Say(badLink(m, err)))

@@ -14,6 +14,7 @@ import (
 	"raftviz/cluster/labtest"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/link"
+	"raftviz/ui/screen/examples"
 	"raftviz/ui/screen/screentest"
 )
 
@@ -55,7 +56,7 @@ func TestAPastedLinkOpensUnlessItIsPartOfACommand(t *testing.T) {
 	}
 	p.Press("esc")
 	p.Paste("<" + address + ">\n")
-	if p.M.example() != exampleNamed("put") {
+	if p.M.example() != examples.Named("put") {
 		t.Errorf("the example is not open: %s", p.M.Status.Current().Note)
 	}
 }
@@ -234,7 +235,7 @@ func TestScreenshotAtThePromptReplacesNoFile(t *testing.T) {
 }
 
 // example returns the example that the screen plays, nil for none.
-func (m *Model) example() *Example {
+func (m *Model) example() *examples.Example {
 	if n, ok := m.mode.(*narrator); ok {
 		return n.example
 	}

@@ -3,7 +3,6 @@ package screen
 import (
 	"context"
 	"fmt"
-	"strconv"
 
 	tea "github.com/charmbracelet/bubbletea"
 
@@ -27,7 +26,7 @@ func (recordedMode) Traits() Traits {
 
 func (r recordedMode) Update(m *Model, _ tea.Msg) {
 	if m.Viewer.Page() == frame.DiskPage {
-		m.lookups.finding = finding{lab: m.Viewer.Lab(), disk: r.FilesOf(m.Viewer.Selected(), m.Viewer.Newest())}
+		m.Lookups.Use(m.Viewer.Lab(), r.FilesOf(m.Viewer.Selected(), m.Viewer.Newest()), nil)
 	}
 }
 
@@ -85,37 +84,7 @@ func modelOfRecording(r *recording.Recording) *Model {
 	return m
 }
 
-// openReported shows what is selected in the report: the steps of an incident, or the text of a log line.
-func openReported(m *Model) {
-	t := m.Viewer.Cursor(frame.ReportPane)
-	if len(m.Viewer.Report().Steps) == 0 {
-		m.Status.ShowError(m.T("the report has no incident"))
-		return
-	}
-	switch t.Kind {
-	case frame.Incident, frame.ReportRow:
-		m.lookAt(t.Step)
-		m.Viewer.SetPage(frame.SpaceTimePage)
-		m.Viewer.Zoom(false)
-	case frame.Source:
-		i, _ := strconv.Atoi(t.Name)
-		place := m.Viewer.Report().Sources(int(t.Number))[i]
-		if place.Line == 0 { // a data directory has records instead of lines
-			m.lookAt(m.Viewer.Report().Steps[t.Number])
-			m.Viewer.SetPage(frame.LogsPage)
-			m.Viewer.Zoom(false)
-			return
-		}
-		text, err := m.Viewer.Report().Line(place)
-		if err != nil {
-			m.Status.ShowError(m.Say(err))
-			return
-		}
-		m.OpenText(place.String(), text)
-	}
-}
-
-// reportHint returns what openReported does with the selected item.
+// reportHint returns what the inspector does with the selected item.
 func (m *Model) reportHint() string {
 	if m.Viewer.Cursor(frame.ReportPane).Kind == frame.Source {
 		return m.Within("key", "show the line")

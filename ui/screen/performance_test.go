@@ -198,7 +198,7 @@ func BenchmarkBackInTheDiskView(b *testing.B) {
 		begun := time.Now()
 		s.WaitUntilIdle(msgs)
 		files = append(files, time.Since(begun))
-		if d := s.M.lookups.shownDisk(&s.M.Viewer); d == nil || d.Step != s.M.Viewer.At() || !s.M.Viewer.Past() {
+		if d := s.M.Lookups.Disk(&s.M.Viewer); d == nil || d.Step != s.M.Viewer.At() || !s.M.Viewer.Past() {
 			b.Fatalf("step %d has the files %+v", s.M.Viewer.At(), d)
 		}
 	}

@@ -11,10 +11,11 @@ import (
 func (s *screen) inputValue() string {
 	s.T.Helper()
 	switch o := s.M.Overlay.(type) {
-	case *promptLine:
+	case *PromptLine:
 		return o.Input.Value()
-	case *form:
-		return o.Fields[o.Field].Input.Value()
+	case TextBox:
+		form := s.M.Frame().Dialog
+		return form.Fields[form.Field].Input.Value()
 	}
 	s.T.Fatalf("the overlay %T has no input", s.M.Overlay)
 	return ""
@@ -52,7 +53,7 @@ func TestPromptCompletesCommandsAndKeepsAHistory(t *testing.T) {
 	s.Shows(":settle") // the history has only the lines that have run
 	s.Press("esc")
 	s.Press(":", "d", "tab", "tab", "shift+tab")
-	p := s.M.Overlay.(*promptLine)
+	p := s.M.Overlay.(*PromptLine)
 	if p.Chosen != 0 || p.Input.Value() != p.Choices[0].Text || !strings.HasPrefix(p.Input.Value(), "d") {
 		t.Errorf("choice %d of %v is selected and the line is %q, want the first choice", p.Chosen, p.Choices, p.Input.Value())
 	}

@@ -8,6 +8,7 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 	"raftviz/cluster/userfile"
+	"raftviz/ui/screen/examples"
 )
 
 // PromptWord is a line of the prompt that the screen runs itself, because it is not about the cluster: it
@@ -63,7 +64,7 @@ func LearnWords() []PromptWord {
 			Usage: "[NAME|FILE|DIR] [step N]", About: "take a lesson of the course", Run: runWalk, complete: func(m *Model) []string { return m.Lessons.Names(m.Language) }},
 		{Name: "quiz", guessed: "practice practise predict", Usage: "[TOPIC]", About: "practise: predict the next Ready of a node", Run: openQuiz},
 		{Name: ExamplesMenu, guessed: "example demo demos scenario scenarios",
-			Usage: "[NAME]", About: "short examples of what can happen", Run: runExample, complete: func(*Model) []string { return exampleNames() }},
+			Usage: "[NAME]", About: "short examples of what can happen", Run: runExample, complete: func(*Model) []string { return examples.Names() }},
 	}
 }
 
@@ -113,8 +114,8 @@ func runExample(m *Model, args []string) {
 	switch {
 	case len(args) == 0:
 		m.tools.openMenu(m, ExamplesMenu)
-	case exampleNamed(args[0]) == nil:
-		m.Status.ShowError(m.F("%s: there is no example %q; examples are %s", ExamplesMenu, args[0], strings.Join(exampleNames(), ", ")))
+	case examples.Named(args[0]) == nil:
+		m.Status.ShowError(m.F("%s: there is no example %q; examples are %s", ExamplesMenu, args[0], strings.Join(examples.Names(), ", ")))
 	default:
 		ShowExample(args[0])(m)
 	}

@@ -16,6 +16,7 @@ import (
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/scene"
 	"raftviz/ui/screen/cmdrunner"
+	"raftviz/ui/screen/exit"
 	"raftviz/ui/screen/screentest"
 )
 
@@ -71,8 +72,8 @@ func textWidth(m *Model) int {
 
 // exitStatus returns the exit status of the program for an error.
 func exitStatus(err error) int {
-	if exit, ok := errors.AsType[*ExitError](err); ok {
-		return exit.Code
+	if ended, ok := errors.AsType[*exit.Error](err); ok {
+		return ended.Code
 	}
 	return 1
 }

@@ -78,7 +78,7 @@ func jump(end int) Action {
 			m.await(jump(end)) // the first match is not known yet
 			return
 		}
-		if isInTable(m) {
+		if IsInTable(m) {
 			jumpInTable(m, end)
 			return
 		}
@@ -113,7 +113,7 @@ func (m *Model) choose(p frame.Pane, t frame.Item) {
 		m.Viewer.SelectByHand(t.Node)
 	}
 	if m.Viewer.IsTable(p) {
-		goToRow(m, t)
+		GoToRow(m, t)
 		return
 	}
 	if p == frame.EventsPane && t == events.Newest(m.Frame()) {
@@ -121,7 +121,7 @@ func (m *Model) choose(p frame.Pane, t frame.Item) {
 	}
 	m.Viewer.Select(p, t)
 	if t.Kind == frame.Incident && t.Step != m.Viewer.At() {
-		m.lookAt(t.Step) // so that all views show the incident
+		m.LookAt(t.Step) // so that all views show the incident
 		m.Status.Clear()
 	}
 	if isCall := t.Kind == frame.Code || t.Kind == frame.Stage; isCall && !m.Status.Current().Explains && !m.Status.Current().Busy {
@@ -142,7 +142,7 @@ func (m *Model) chooseNode(id view.NodeID) {
 // announceNode says in the status row which node is selected.
 func (m *Model) announceNode() {
 	id := m.Viewer.Selected()
-	if m.Viewer.Page() == frame.ClusterPage && isInTable(m) { // so that enter inspects the node
+	if m.Viewer.Page() == frame.ClusterPage && IsInTable(m) { // so that enter inspects the node
 		m.Viewer.Focus(frame.NoPane)
 	}
 	if m.Viewer.IsInExact() { // likewise
@@ -206,12 +206,6 @@ func (m *Model) nextStep(steps int) string {
 	return line
 }
 
-// fewOperations reports whether the operations are few enough to be checked without the command
-// "check".
-func fewOperations(v *viewer.Viewer) bool {
-	return len(v.Summary().OperationsUpTo(v.At())) <= maxAutoChecked
-}
-
 // violation returns the last violation on this branch, nil for none.
 func violation(v *viewer.Viewer) *view.Violation {
 	all := v.Step(v.Newest()).Violations
@@ -249,23 +243,6 @@ func targetOfRestart(v *viewer.Viewer) (id view.NodeID, isClear bool) {
 // NodeToRestart is subject.ToRestart for the shown step.
 func NodeToRestart(v *viewer.Viewer) (id view.NodeID, isClear bool) {
 	return subject.ToRestart(v.View(), v.Selected())
-}
-
-// selectedStep returns the step of the selected item: for a message the step that sent it, for an
-// operation the step of the client's request. ok is false if the item has no step.
-func selectedStep(v *viewer.Viewer) (step int, ok bool) {
-	t := v.Cursor(v.Pane())
-	step = t.Step
-	switch t.Kind {
-	case frame.Message:
-		step = sentIn(v, int(t.Number), t.Step)
-	case frame.Event, frame.Moment, frame.Operation:
-	default:
-		if step <= 0 {
-			return 0, false
-		}
-	}
-	return step, step >= v.Oldest() && step <= v.Newest()
 }
 
 // Pause stops the player, and selects the node that the screen is about.
@@ -332,5 +309,12 @@ func (m *Model) choosesNode() bool {
 func keepTops(v *viewer.Viewer, tops [frame.Panes]int) {
 	for p, top := range tops {
 		v.Scroll(frame.Pane(p), top)
+	}
+}
+
+// openSelected shows more about the selected item.
+func openSelected(m *Model) {
+	if !m.tools.inspect(m, m.Viewer.Cursor(m.Viewer.Pane())) {
+		needsTool(m)
 	}
 }

@@ -54,7 +54,7 @@ func (p *Probe) Idle() bool {
 	m := p.Top()
 	searches := m.Viewer.Found() != nil && m.Viewer.Found().Done(m.Viewer.Len()) < 100
 	readsCourse := m.Home != nil && !m.Home.IsLoaded()
-	return !m.Busy() && !m.lookups.looking && !searches && !readsCourse
+	return !m.Busy() && !m.Lookups.IsRunning() && !searches && !readsCourse
 }
 
 // EndMotion shows the still picture of the step.

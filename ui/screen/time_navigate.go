@@ -2,15 +2,15 @@ package screen
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
+	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/screen/keyaction"
+	"raftviz/ui/screen/seek"
 	"raftviz/ui/screen/status"
-	"raftviz/ui/screen/viewer"
 )
 
 // This file has the actions that go to another step, without changing the cluster.
@@ -41,7 +41,7 @@ func stepBack(m *Model) {
 	}
 }
 
-func (m *Model) lookAt(step int) { look(fmt.Sprintf("goto %d", step))(m) }
+func (m *Model) LookAt(step int) { look(fmt.Sprintf("goto %d", step))(m) }
 
 // ToNewest is the command that goes to the newest step. The screen then also shows the steps that follow.
 const ToNewest = "goto newest"
@@ -76,7 +76,7 @@ func redo(m *Model) {
 	})
 }
 
-func lookAtOldest(m *Model) { m.lookAt(m.Viewer.Oldest()) }
+func lookAtOldest(m *Model) { m.LookAt(m.Viewer.Oldest()) }
 
 // lookAtConflict goes to the step in which the violation was found, or from there to the earlier
 // step that it contradicts. It says which property is violated, and names both steps.
@@ -99,58 +99,21 @@ func lookAtConflict(m *Model) {
 	})
 }
 
-// stepKind is a kind of step that a key goes back over.
-type stepKind struct {
-	is func(v *viewer.Viewer, i int) bool
-	// none says that there is no such step, and line is the command that makes one. noneNear says that there is none in the last
-	// frame.LookBack steps.
-	none, noneNear say.Word
-}
-
-var (
-	stages     = stepKind{ofKind(view.KindStage), "no stage ran before this step", "no stage ran in the last %s steps"}
-	readies    = stepKind{ofKind(view.KindTake), "no Ready was taken before this step", "no Ready was taken in the last %s steps"}
-	deliveries = stepKind{ofKind(view.KindDeliver), "no message was delivered before this step", "no message was delivered in the last %s steps"}
-	rounds     = stepKind{beginsRound, "no node ticked before this step", "no node ticked in the last %s steps"}
-)
-
-func ofKind(k view.Kind) func(*viewer.Viewer, int) bool {
-	return func(v *viewer.Viewer, i int) bool { return v.Step(i).Kind == k }
-}
-
-// beginsRound reports whether a step is the first tick of a round. The nodes tick one after
-// another, in the order of their numbers.
-func beginsRound(v *viewer.Viewer, i int) bool {
-	s, before := v.Step(i), v.Step(max(i-1, 0))
-	return s.Kind == view.KindTick && (before.Kind != view.KindTick || before.Node >= s.Node)
-}
-
-// last returns the last step of this kind up to number `at`. It searches frame.LookBack steps, and
-// returns 0 if none is of this kind. Step 0 itself never is.
-func (k stepKind) last(v *viewer.Viewer, at int) int {
-	for i := at; i > max(at-frame.LookBack, v.Oldest()); i-- {
-		if k.is(v, i) {
-			return i
-		}
-	}
-	return 0
-}
-
 // backOver returns the action that goes to the step before the last one of this kind.
-func backOver(k stepKind) Action {
-	return func(m *Model) { m.lookAt(k.last(&m.Viewer, m.Viewer.At()) - 1) }
+func backOver(k seek.Kind) Action {
+	return func(m *Model) { m.LookAt(k.Last(&m.Viewer, m.Viewer.At()) - 1) }
 }
 
 // whyNone returns a function that says why backOver(k) can do nothing.
-func whyNone(k stepKind) Reason {
+func whyNone(k seek.Kind) Reason {
 	return func(m *Model) string {
 		switch {
-		case k.last(&m.Viewer, m.Viewer.At()) > 0:
+		case k.Last(&m.Viewer, m.Viewer.At()) > 0:
 			return ""
 		case m.Viewer.At()-m.Viewer.Oldest() < frame.LookBack:
-			return m.Say(k.none)
+			return m.Say(k.None)
 		}
-		return m.F(string(k.noneNear), status.Thousands(frame.LookBack))
+		return m.F(string(k.NoneNear), status.Thousands(frame.LookBack))
 	}
 }
 
@@ -160,7 +123,7 @@ func toNext(is func(*view.Step) bool, none say.Word, line string) Action {
 	return func(m *Model) {
 		for i := m.Viewer.At() + 1; i <= m.Viewer.Newest(); i++ {
 			if s := m.Viewer.Step(i); s.Node == m.Viewer.Selected() && is(s) {
-				m.lookAt(i)
+				m.LookAt(i)
 				return
 			}
 		}
@@ -172,50 +135,19 @@ func toNext(is func(*view.Step) bool, none say.Word, line string) Action {
 	}
 }
 
-func runsStage(s *view.Step) bool { return s.Kind == view.KindStage }
-
-// endsReady reports whether a step has told raft that work is done: with Advance, or with the responses of a storage thread.
-func endsReady(s *view.Step) bool {
-	if len(s.Events) > 0 && s.Events[0].Kind == view.RanStatement { // a program can do more before and after Advance
-		return s.View.Node(s.Node).Ready == nil
-	}
-	return runsStage(s) && s.Stage == view.Advance || s.Kind == view.KindResponses
-}
-
-func isTick(s *view.Step) bool { return s.Kind == view.KindTick }
-
 func lookAtSelected(m *Model) {
-	step, _ := selectedStep(&m.Viewer)
-	m.lookAt(step)
+	step, _ := seek.SelectedStep(&m.Viewer)
+	m.LookAt(step)
 }
 
 func whyNoSelectedStep(m *Model) string {
-	switch step, ok := selectedStep(&m.Viewer); {
+	switch step, ok := seek.SelectedStep(&m.Viewer); {
 	case !ok:
 		return m.F("the selected item has no step; %s and %s select another one", m.Keys.Of(keyaction.Down), m.Keys.Of(keyaction.Up))
 	case step == m.Viewer.At():
 		return m.F("this is step %d already", step)
 	}
 	return ""
-}
-
-// sentIn returns the step that sent a message that is in flight at step `at`. If none of the last
-// frame.LookBack steps did, it returns at.
-func sentIn(v *viewer.Viewer, message, at int) int {
-	for i := min(at, v.Newest()); i >= v.Oldest() && i > at-frame.LookBack; i-- {
-		if sends(v.Step(i), message) {
-			return i
-		}
-	}
-	return at
-}
-
-// sends reports whether a step has sent a message, or has created it as a duplicate of another one.
-func sends(s *view.Step, message int) bool {
-	return slices.ContainsFunc(s.Events, func(e view.Event) bool {
-		return e.Kind == view.Duplicated && int(e.Count) == message ||
-			slices.ContainsFunc(e.SentMessages(), func(msg *view.Message) bool { return msg.ID == message })
-	})
 }
 
 // deselectSpaceTime deselects the item of the space-time view if it is not visible any more. The
@@ -226,4 +158,11 @@ func (m *Model) deselectSpaceTime() {
 	if m.Viewer.Item(p) != (frame.Item{}) && (m.Viewer.Page() != frame.SpaceTimePage || m.Width == 0 || m.Drawn().Tops[p] != 0) {
 		m.Viewer.Deselect(p)
 	}
+}
+
+// Jump shows a step at once, and lets the screen know only a number of the session's steps. No command may be running.
+func (m *Model) Jump(step, steps int) {
+	out := m.Engine.Run(command.Line{Text: fmt.Sprint("goto ", step), Spec: command.Find("goto")})
+	out.Steps = steps
+	m.applyOutcome(out)
 }

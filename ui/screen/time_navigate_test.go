@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/screen/seek"
 )
 
 // TestGoThereShowsTheStepThatSentTheMessage selects a message in the space-time view. The message
@@ -22,7 +23,7 @@ func TestGoThereShowsTheStepThatSentTheMessage(t *testing.T) {
 	chosen := s.M.Viewer.Item(frame.SpaceTimePane)
 	s.Press("o")
 	step := s.M.Viewer.Step(s.M.Viewer.At())
-	if !sends(step, int(chosen.Number)) || s.M.Viewer.At() != chosen.Step || step.Stage != view.Send {
+	if !seek.Sends(step, int(chosen.Number)) || s.M.Viewer.At() != chosen.Step || step.Stage != view.Send {
 		t.Fatalf("step %d did not send #%d", s.M.Viewer.At(), chosen.Number)
 	}
 	s.Status(fmt.Sprintf("goto %d", chosen.Step), "")
@@ -44,7 +45,7 @@ func TestGoThereWorksInTheListOfMessages(t *testing.T) {
 	s.Do("until leader != 0", "run 2", "put x 1", "run 2")
 	s.M.Viewer.Focus(frame.MessagesPane)
 	s.Press("j", "o")
-	if id := selectedMessage(&s.M.Viewer); !sends(s.M.Viewer.Step(s.M.Viewer.At()), id) {
+	if id := selectedMessage(&s.M.Viewer); !seek.Sends(s.M.Viewer.Step(s.M.Viewer.At()), id) {
 		t.Errorf("step %d did not send #%d", s.M.Viewer.At(), id)
 	}
 }

@@ -71,7 +71,7 @@ func previousTick(m *Model) {
 		return
 	}
 	m.Viewer.ShowTicks(true)
-	m.lookAt(ticksummary.Begin(m.Viewer.Kept(), m.Viewer.At()))
+	m.LookAt(ticksummary.Begin(m.Viewer.Kept(), m.Viewer.At()))
 }
 
 // previousReady opens the first Ready of a whole tick that has more than heartbeats, and otherwise goes to the previous Ready.
@@ -113,7 +113,7 @@ func takesHeartbeats(s *view.Step) bool { return s.Kind == view.KindTake && s.Ne
 // openReady shows the step that takes a Ready.
 func openReady(m *Model, step int) {
 	m.Viewer.ShowTicks(false)
-	m.lookAt(step)
+	m.LookAt(step)
 }
 
 // clickTickBox goes to a Ready in the list of the box, or to a column of its chart.
@@ -121,7 +121,7 @@ func clickTickBox(m *Model, item frame.Item) {
 	if item.Node != 0 {
 		openReady(m, item.Step)
 	} else {
-		m.lookAt(item.Step)
+		m.LookAt(item.Step)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/ui/frame"
+	"raftviz/ui/grid"
 	"raftviz/ui/screen/keyaction"
 )
 
@@ -41,7 +42,7 @@ type Input struct {
 	Lines []command.Line
 	// Again repeats the input. It is nil for a key that only looks at steps.
 	Again Action
-	// Menu is one of ActionsMenu, ViewMenu and ExamplesMenu.
+	// Menu is one of ActionsMenu, ViewMenu, ExamplesMenu and RescuedMenu.
 	Menu string
 	// Tap has the cell that was tapped, and the item there, which can be zero.
 	Tap frame.HitArea
@@ -65,6 +66,10 @@ const (
 	// ByMenu asks for a Menu, and ByTap for the actions at a Tap.
 	ByMenu
 	ByTap
+	// ByPress has the Tap whose item a click has just selected. ByDrag and ByRelease have the cells that follow.
+	ByPress
+	ByDrag
+	ByRelease
 )
 
 // NoHooks has the hooks of a Tool that does nothing.
@@ -140,3 +145,12 @@ func (ts toolSet) openMenu(m *Model, name string) {
 
 // needsTool is the action of a key until a tool binds it.
 func needsTool(m *Model) { m.Status.ShowError(m.T("this screen does not have that tool")) }
+
+// point is take for an input of the mouse at a cell. s is the area there, nil for none.
+func (ts toolSet) point(m *Model, way Way, s *frame.HitArea, x, y int) bool {
+	tap := frame.HitArea{Rect: grid.Rect{X: x, Y: y, W: 1, H: 1}}
+	if s != nil {
+		tap.Item = s.Item
+	}
+	return ts.take(m, Input{Way: way, Tap: tap})
+}

@@ -56,7 +56,7 @@ func itemWithKey(items []Item, key string) Item {
 }
 
 func tapNode(m *Model, id view.NodeID) {
-	offersActions(m, &frame.HitArea{Item: frame.Item{Kind: frame.Node, Node: id}}, 0, 0)
+	m.tools.point(m, ByTap, &frame.HitArea{Item: frame.Item{Kind: frame.Node, Node: id}}, 0, 0)
 }
 
 func TestAScreenWithoutToolsRefusesTheirKeys(t *testing.T) {

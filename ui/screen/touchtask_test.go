@@ -69,7 +69,7 @@ func (s *screen) tapLoop(want view.Loop) {
 			if slices.Index(loop.Stages(), stage) == place || s.M.mode.Lesson().Attempt.Reached {
 				break
 			}
-			if callOf(s.M.Viewer.Item(frame.SourcePane)) != stage {
+			if CallOf(s.M.Viewer.Item(frame.SourcePane)) != stage {
 				s.ClickAt(s.FindItem(frame.Item{Kind: frame.Code, Step: s.M.Viewer.At(), Name: nodecode.File, Number: uint64(nodecode.Find().Stages[stage])}))
 			}
 			switch now := slices.Index(loop.Stages(), stage); {

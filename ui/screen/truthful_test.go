@@ -15,6 +15,8 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
+	"raftviz/ui/screen/complete"
+	"raftviz/ui/screen/examples"
 )
 
 func TestTheScreenSaysOnlyWhatHasHappened(t *testing.T) {
@@ -67,7 +69,7 @@ func TestHelpKnowsTheConfigAndTheTypesOfBothVersions(t *testing.T) {
 	}
 	s := open(t, 80, 24)
 	for _, name := range append(names, "Config", "raftpb.EntryNormal") {
-		if !s.M.tools.take(s.M, Input{Way: ByPrompt, Lines: []command.Line{command.Read(HelpWord + name)}}) {
+		if !s.M.tools.take(s.M, Input{Way: ByPrompt, Lines: []command.Line{command.Read(complete.Help + name)}}) {
 			t.Errorf("help does not know %s", name)
 		}
 	}
@@ -75,7 +77,7 @@ func TestHelpKnowsTheConfigAndTheTypesOfBothVersions(t *testing.T) {
 
 func TestNewClustersRunTheUsersVersion(t *testing.T) {
 	want := map[string]view.RaftVersion{"cluster async=true": view.Raft37, "cluster raft=3.5": view.Raft35, "walk shape": view.Raft35}
-	for _, e := range Examples {
+	for _, e := range examples.All {
 		want["examples "+e.Name] = view.Raft37
 	}
 	for line, version := range want {

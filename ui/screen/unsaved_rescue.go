@@ -5,14 +5,9 @@ import (
 	"io"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"raftviz/cluster/command"
-	"raftviz/cluster/grade"
-	"raftviz/cluster/say"
-	"raftviz/cluster/script"
 	"raftviz/cluster/session"
-	"raftviz/ui/grid"
 	"raftviz/ui/internal/caption/subject"
 	"raftviz/ui/screen/rescued"
 )
@@ -71,11 +66,9 @@ func (m *Model) rescue(name string, b session.Branch) string {
 }
 
 const (
-	// rescuedWord opens their list, and so does rescuedKey on a home screen that offers them.
-	rescuedWord = "unsaved"
+	// RescuedMenu opens their list, and so does rescuedKey on a home screen that offers them.
+	RescuedMenu = "unsaved"
 	RescuedKey  = "u"
-	// listedRescues limits the files that the list reads.
-	listedRescues = 30
 )
 
 // seesRescued reports whether the rescued sessions of this machine are the user's own, and no class can see the screen.
@@ -97,7 +90,7 @@ func offerRescued(m *Model, scriptPath string) {
 	case m.Home != nil:
 		m.Home.Rescued = count
 	default:
-		m.Status.Offer(subject.Sentences(SayRescued(m, count), m.F("Type :%s for the list.", rescuedWord)))
+		m.Status.Offer(subject.Sentences(SayRescued(m, count), m.F("Type :%s for the list.", RescuedMenu)))
 	}
 }
 
@@ -109,44 +102,5 @@ func rescuedWords(m *Model) []PromptWord {
 	if !seesRescued(m) {
 		return nil
 	}
-	return []PromptWord{{Name: rescuedWord, guessed: "rescue rescued autosave", About: "continue a session that ended without saving", Run: withoutArguments(OpenRescued)}}
-}
-
-// OpenRescued opens the list of the rescued sessions. Later starts no longer mention them.
-func OpenRescued(m *Model) {
-	files := rescued.List()
-	if len(files) == 0 {
-		m.ShowAnswer(m.T("no earlier session is unsaved"))
-		return
-	}
-	rescued.EndOffers(files...)
-	items := say.Each(files[:min(len(files), listedRescues)], func(f rescued.File) Item { return rescuedItem(m, f) })
-	if older := len(files) - len(items); older > 0 {
-		items = append(items, Item{Does: m.F("older sessions: %d", older), Disabled: m.T("raftviz info names their folder")})
-	}
-	m.OpenMenu(Menu{Title: m.T("unsaved sessions"), Items: func(*Model) []Item { return items }})
-}
-
-// rescuedItem describes a session by its task, or else by its last command. Parsing it could take too long.
-func rescuedItem(m *Model, f rescued.File) Item {
-	const maxColumns = 50
-	it := Item{Does: f.Label(), About: f.Path(), Act: func(m *Model) { m.Open(Options{Script: f.Path(), keepsRaft: true}) }}
-	_, text, err := script.ReadFile(f.Path(), nil)
-	commands := slices.DeleteFunc(strings.Split(text, "\n"), func(line string) bool { return line == "" || line[0] == '#' })
-	switch task := grade.ParseHeader(text).Task; {
-	case err != nil:
-		it.Disabled = m.T("it cannot be read")
-	case len(commands) == 0:
-		it.Disabled = m.T("it has no commands")
-	case f.NeedsProgram():
-		it.Disabled = m.T("open it with raftviz debug --script")
-	case !strings.Contains(text, "\n# end: "):
-		it.Line = m.T("the file is incomplete")
-	case task.Number > 0:
-		it.Line = m.F("lesson %s, task %d", task.Lesson, task.Number)
-	default:
-		it.Line = m.F("%d commands, up to %s", len(commands), commands[len(commands)-1])
-	}
-	it.Line = grid.Clip(it.Line, maxColumns)
-	return it
+	return []PromptWord{{Name: RescuedMenu, guessed: "rescue rescued autosave", About: "continue a session that ended without saving", Run: func(m *Model, _ []string) { m.tools.openMenu(m, RescuedMenu) }}}
 }

@@ -80,10 +80,10 @@ func TestASessionThatEndsWithoutAQuestionCanBeOpenedAgain(t *testing.T) {
 func TestNoRescuedSessionIsRemoved(t *testing.T) {
 	s := withFlags(t)
 	s.Do("tick 1")
-	for range listedRescues + 2 {
+	for range 30 + 2 {
 		NewScreens(s.M).rescue(io.Discard)
 	}
-	if files, _ := filepath.Glob(config.StateFile("unsaved") + "/*"); len(files) != listedRescues+2 {
+	if files, _ := filepath.Glob(config.StateFile("unsaved") + "/*"); len(files) != 30+2 {
 		t.Errorf("%d files are left", len(files))
 	}
 	s.Do("unsaved")

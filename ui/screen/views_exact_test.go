@@ -10,6 +10,7 @@ import (
 
 	"raftviz/cluster/labtest"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/views/ready"
 )
 
 const ledByOne = "cluster nodes=3 seed=1; settle; campaign 1; settle; "
@@ -293,7 +294,7 @@ func TestAnOpenQuestionHidesTheExactReady(t *testing.T) {
 	s.Do("exact")
 	s.Shows("Entries?")
 	s.Lacks("len 1", "MsgAppResp")
-	if s.M.exactToCopy() != nil {
+	if !s.M.Viewer.IsInExact() || ready.Exact(s.M.Drawn()) != nil { // the key copies this Ready
 		t.Error("the Ready can be copied")
 	}
 	s.Press("esc", "1", " ")

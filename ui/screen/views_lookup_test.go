@@ -11,6 +11,7 @@ import (
 
 	"raftviz/cluster/labtest"
 	"raftviz/ui/frame"
+	"raftviz/ui/screen/lookup"
 	"raftviz/ui/screen/screentest"
 )
 
@@ -25,7 +26,7 @@ func openWithLeader1(t *testing.T) *screen {
 // checkFiles fails unless the screen knows the files of this node at the shown step.
 func (s *screen) checkFiles(node int) {
 	s.T.Helper()
-	d := s.M.lookups.shownDisk(&s.M.Viewer)
+	d := s.M.Lookups.Disk(&s.M.Viewer)
 	if d == nil || d.Err != nil || int(d.Node) != node || d.Step != s.M.Viewer.At() || len(d.Listing.Records) == 0 {
 		s.T.Fatalf("the known files are %+v, want those of n%d at step %d", d, node, s.M.Viewer.At())
 	}
@@ -34,7 +35,7 @@ func (s *screen) checkFiles(node int) {
 func TestFilesAreReadWhenTheyAreShown(t *testing.T) {
 	labtest.RealFiles(t)
 	s := openWithLeader1(t)
-	if s.M.lookups.disk != nil {
+	if s.M.Lookups.Disk(&s.M.Viewer) != nil {
 		t.Error("files were read although the view does not show them")
 	}
 	s.Press("alt+1", "7")
@@ -56,10 +57,10 @@ func TestOlderStepsShowTheFilesAsTheyWere(t *testing.T) {
 	s := openWithLeader1(t)
 	s.Press("alt+1", "7")
 	before := s.M.Viewer.At()
-	then := s.M.lookups.shownDisk(&s.M.Viewer).Listing
+	then := s.M.Lookups.Disk(&s.M.Viewer).Listing
 	s.Do("put x 1", "settle", "snapshot 1", fmt.Sprint("goto ", before))
 	s.checkFiles(1)
-	if got := s.M.lookups.shownDisk(&s.M.Viewer).Listing; !reflect.DeepEqual(got, then) {
+	if got := s.M.Lookups.Disk(&s.M.Viewer).Listing; !reflect.DeepEqual(got, then) {
 		t.Errorf("the files are %+v, want %+v", got, then)
 	}
 	s.Shows(fmt.Sprint("as of step ", before), "if the process crashes now")
@@ -76,7 +77,7 @@ func TestFilesOfALaterStepAreNotShown(t *testing.T) {
 	s.M.Viewer.GoTo(s.M.Viewer.At() - 1) // append-storage has not changed the files
 	s.checkFiles(1)
 	s.M.Viewer.GoTo(s.M.Viewer.At() - 1) // save-wal has
-	if d := s.M.lookups.shownDisk(&s.M.Viewer); d != nil {
+	if d := s.M.Lookups.Disk(&s.M.Viewer); d != nil {
 		t.Errorf("step %d shows the files of step %d", s.M.Viewer.At(), d.Step)
 	}
 }
@@ -86,15 +87,15 @@ func TestFilesOfALaterStepAreNotShown(t *testing.T) {
 func TestPlayingDoesNotReadFilesInEachFrame(t *testing.T) {
 	s := openWithLeader1(t)
 	s.Press("alt+1", "7", "P")
-	s.M.lookups.looked = time.Now().Add(time.Hour)
-	before := s.M.lookups.disk.Step
+	s.M.Lookups.NoteEnd(time.Now().Add(time.Hour))
+	before := s.M.Lookups.Disk(&s.M.Viewer).Step
 	for range 3 {
 		s.PlayNext()
 	}
-	if got := s.M.lookups.disk.Step; got != before {
+	if got := s.M.Lookups.Disk(&s.M.Viewer).Step; got != before {
 		t.Errorf("the files were read again too early, at step %d", got)
 	}
-	s.M.lookups.looked = time.Now().Add(-time.Hour)
+	s.M.Lookups.NoteEnd(time.Now().Add(-time.Hour))
 	s.PlayNext()
 	s.checkFiles(1)
 	s.PlayNext()
@@ -108,7 +109,7 @@ func TestKeysWorkDuringALongCommand(t *testing.T) {
 	s, msgs := waiting(t)
 	for _, k := range "76" {
 		s.M.Update(screentest.Runes(string(k)))
-		if s.M.lookups.looking {
+		if s.M.Lookups.IsRunning() {
 			t.Fatalf("the view %v starts a lookup while a command runs", s.M.Viewer.Page())
 		}
 	}
@@ -122,38 +123,24 @@ func TestKeysWorkDuringALongCommand(t *testing.T) {
 	s.checkFiles(int(s.M.Viewer.Selected()))
 }
 
-// TestALookupDoesNotWaitForACommand locks the engine as a command does. The lookup must return an
-// empty result at once.
-func TestALookupDoesNotWaitForACommand(t *testing.T) {
-	s := openWithLeader1(t)
-	var f finding
-	s.M.Engine.WithLab(s.M.Viewer.Lab(), func() { f = findFiles(s.M.Engine, s.M.Viewer.Lab(), 1, 0) })
-	if f.disk != nil || f.verdict != nil {
-		t.Errorf("the lookup has found %+v, want nothing", f)
-	}
-	if f := findFiles(s.M.Engine, nil, 1, 0); f.disk != nil {
-		t.Error("the lookup has found files of a lab that the session does not have")
-	}
-}
-
 func TestOperationsAreCheckedWhenTheVerdictIsShown(t *testing.T) {
 	s := openWithLeader1(t)
 	s.Do("put x 1", "settle")
-	if s.M.lookups.verdict != nil {
+	if s.M.Lookups.Verdict(&s.M.Viewer) != nil {
 		t.Error("the operations were checked although the view does not show the verdict")
 	}
 	s.Press("6")
 	s.Shows("✓ linearizable up to step", "(1 operation)")
-	first := s.M.lookups.verdict
+	first := s.M.Lookups.Verdict(&s.M.Viewer)
 	s.Press("t")
-	if s.M.lookups.verdict != first {
+	if s.M.Lookups.Verdict(&s.M.Viewer) != first {
 		t.Error("the operations were checked again after a tick, which does not change them")
 	}
 	s.Do("read x", "settle")
 	s.Shows("(2 operations)")
 	s.Do(fmt.Sprint("goto ", first.Step))
 	s.Shows("(1 operation)")
-	if v := s.M.lookups.verdict; v.Step != s.M.Viewer.At() {
+	if v := s.M.Lookups.Verdict(&s.M.Viewer); v.Step != s.M.Viewer.At() {
 		t.Errorf("the verdict is for step %d, but the screen shows step %d", v.Step, s.M.Viewer.At())
 	}
 }
@@ -175,13 +162,13 @@ func TestTheVerdictIsRenewedWhileTheClusterPlays(t *testing.T) {
 	s := openWithLeader1(t)
 	s.Press("6", "P")
 	s.Do("put x 1")
-	s.M.lookups.looked = time.Now().Add(time.Hour)
-	before := s.M.lookups.verdict
+	s.M.Lookups.NoteEnd(time.Now().Add(time.Hour))
+	before := s.M.Lookups.Verdict(&s.M.Viewer)
 	s.PlayNext()
-	if s.M.lookups.verdict != before {
-		t.Errorf("the operations were checked again too early, at step %d", s.M.lookups.verdict.Step)
+	if s.M.Lookups.Verdict(&s.M.Viewer) != before {
+		t.Errorf("the operations were checked again too early, at step %d", s.M.Lookups.Verdict(&s.M.Viewer).Step)
 	}
-	s.M.lookups.looked = time.Now().Add(-time.Hour)
+	s.M.Lookups.NoteEnd(time.Now().Add(-time.Hour))
 	s.PlayNext()
 	s.Shows("(1 operation)")
 }
@@ -189,7 +176,7 @@ func TestTheVerdictIsRenewedWhileTheClusterPlays(t *testing.T) {
 func TestManyOperationsAreCheckedOnlyByTheCommandCheck(t *testing.T) {
 	s := openWithLeader1(t)
 	s.Do("put x 1", "settle")
-	for range maxAutoChecked {
+	for range lookup.MaxAutoChecked {
 		s.M.Viewer.Summary().Operations = append(s.M.Viewer.Summary().Operations, s.M.Viewer.Summary().Operations[0])
 	}
 	s.Press("6")
@@ -216,7 +203,7 @@ func TestKeysSelectRecordsOfTheWAL(t *testing.T) {
 	labtest.RealFiles(t)
 	s := openWithLeader1(t)
 	s.Press("alt+1", "7", "k")
-	last := uint64(len(s.M.lookups.disk.Listing.Records))
+	last := uint64(len(s.M.Lookups.Disk(&s.M.Viewer).Listing.Records))
 	if got := s.M.Viewer.Cursor(frame.FilesPane); got.Kind != frame.Record || got.Number != last {
 		t.Errorf("%+v is selected, want the last record, number %d", got, last)
 	}

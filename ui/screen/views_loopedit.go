@@ -13,13 +13,13 @@ import (
 	"raftviz/ui/screen/viewer"
 )
 
-// This file lets the user change the Ready loop in the code pane. Each change is a command "loop all".
+// This file selects the calls of the Ready loop in the code pane. Package loop changes them.
 
 // loopActions are the actions of loopKeys.
 var loopActions = []keyaction.ID{keyaction.WhatBreaks, keyaction.SwitchCall, keyaction.EarlierCall, keyaction.LaterCall}
 
-// hasLoopKeys reports whether the keys of loopKeys work now.
-func (m *Model) hasLoopKeys() bool {
+// HasLoopKeys reports whether the keys of loopKeys work now.
+func (m *Model) HasLoopKeys() bool {
 	return m.Viewer.SelectsCode() && !m.ShowsHarm() && whyFixed(m) == ""
 }
 
@@ -39,8 +39,8 @@ func ruleChangesLoop(v *viewer.Viewer) bool {
 	return n != nil && node.LoopOf(view.Loop{}, n.Broken) != view.Loop{}
 }
 
-// editedLoop returns the loop in which the user has selected a line, nil if they cannot change it.
-func editedLoop(v *viewer.Viewer) *view.Loop {
+// EditedLoop returns the loop in which the user has selected a line, nil if they cannot change it.
+func EditedLoop(v *viewer.Viewer) *view.Loop {
 	if !v.SelectsCode() {
 		return nil
 	}
@@ -53,7 +53,7 @@ func chosenLoop(v *viewer.Viewer, plays bool) *view.Loop {
 	if v.OpensCall() && opened.Kind == frame.Code && v.HasOwnLoop() && !plays {
 		return loopAround(v, opened)
 	}
-	return editedLoop(v)
+	return EditedLoop(v)
 }
 
 // loopAround returns the loop that has a line of the code pane, nil if the user cannot change it.
@@ -68,16 +68,16 @@ func loopAround(v *viewer.Viewer, item frame.Item) *view.Loop {
 	return nil
 }
 
-// callOf returns the stage of an item of the code pane, NoStage for none.
-func callOf(item frame.Item) view.Stage {
+// CallOf returns the stage of an item of the code pane, NoStage for none.
+func CallOf(item frame.Item) view.Stage {
 	if item.Kind != frame.Code || item.Name != nodecode.File {
 		return view.NoStage
 	}
 	return nodecode.Find().StageOf(nodecode.Line(item.Number))
 }
 
-// selectCall selects the line that has the call of a stage.
-func selectCall(v *viewer.Viewer, s view.Stage) {
+// SelectCall selects the line that has the call of a stage.
+func SelectCall(v *viewer.Viewer, s view.Stage) {
 	v.Select(frame.SourcePane, frame.Item{Kind: frame.Code, Step: v.At(), Name: nodecode.File, Number: uint64(nodecode.Find().Stages[s])})
 }
 
@@ -111,13 +111,13 @@ func (m *Model) ShowLoop() {
 	m.Pause()
 	m.Viewer.UncoverCode()
 	m.Viewer.Deselect(frame.StagesPane)
-	m.editor.Top, m.editor.Held = 0, false
+	m.Editor.Top, m.Editor.Held = 0, false
 	m.Status.Clear() // so that the caption explains the call
-	m.makeRoomForLoop()
+	m.MakeRoomForLoop()
 	if loop, isGoFile := givenLoop(&m.Viewer); isGoFile {
 		m.moveCursor(frame.SourcePane, 1)
 	} else {
-		selectCall(&m.Viewer, m.loopRows(loop)[0])
+		SelectCall(&m.Viewer, m.LoopRows(loop)[0])
 	}
 }
 
@@ -132,17 +132,17 @@ func (m *Model) UnselectCall() { m.Viewer.Deselect(frame.SourcePane) }
 
 // resetEditor gives the calls that are off their usual rows, except in a lesson, which can ask for these.
 func (m *Model) resetEditor() {
-	m.editor = loopedit.Editor{}
+	m.Editor = loopedit.Editor{}
 	if m.mode.Lesson() == nil {
-		m.editor.Rows = view.Stages()
+		m.Editor.Rows = view.Stages()
 	}
 }
 
 // solvesLoop reports whether the user changes the loop for a task of a lesson.
-func (m *Model) solvesLoop() bool { return m.mode.AwaitsMove(m) && m.hasLoopKeys() && canChangeLoop(m) }
+func (m *Model) solvesLoop() bool { return m.mode.AwaitsMove(m) && m.HasLoopKeys() && canChangeLoop(m) }
 
-// makeRoomForLoop gives the focus to a code pane that has a row for each call. It reports whether the panes have changed.
-func (m *Model) makeRoomForLoop() bool {
+// MakeRoomForLoop gives the focus to a code pane that has a row for each call. It reports whether the panes have changed.
+func (m *Model) MakeRoomForLoop() bool {
 	page, zoom, showedCode := m.Viewer.Page(), m.Viewer.Zoomed(), m.Viewer.PrefersCode()
 	rows := frame.LoopRows * m.Frame().OptionRows()
 	hasRoom := func() bool { return m.Layout().Panes[frame.SourcePane].H > rows }
@@ -156,99 +156,23 @@ func (m *Model) makeRoomForLoop() bool {
 	return m.Viewer.Page() != page || m.Viewer.Zoomed() != zoom || m.Viewer.PrefersCode() != showedCode && !m.HasLesson()
 }
 
-// loopChange returns a loop after a change to one of its stages, or why that is not possible.
-type loopChange func(m *Model, loop view.Loop, s view.Stage) (changed view.Loop, why string)
+func (m *Model) LoopRows(loop view.Loop) loopedit.Rows { return m.Editor.Rows.Of(loop) }
 
-func switchCall(m *Model, loop view.Loop, s view.Stage) (view.Loop, string) {
-	return m.loopRows(loop).Switch(loop, s), ""
-}
-
-// moveCall returns the change that moves a call below the next one that is on, or up if by is -1.
-func moveCall(by int) loopChange {
-	return func(m *Model, loop view.Loop, s view.Stage) (view.Loop, string) {
-		if !loop.Has(s) {
-			return loop, m.F("this call is off; %s switches it on", m.Keys.Of(keyaction.SwitchCall))
-		}
-		stages := loop.Stages()
-		place := slices.Index(stages, s) + by
-		if place < 0 || place == len(stages) {
-			return loop, m.T("the call cannot move further")
-		}
-		return moveCallTo(stages[place])(m, loop, s)
-	}
-}
-
-// moveCallTo returns the change that moves a call to the row of another one.
-func moveCallTo(target view.Stage) loopChange {
-	return func(m *Model, loop view.Loop, s view.Stage) (view.Loop, string) {
-		rows := m.loopRows(loop).Move(s, target)
-		m.editor.Rows = rows
-		return rows.Loop(loop.Has), ""
-	}
-}
-
-func (m *Model) loopRows(loop view.Loop) loopedit.Rows { return m.editor.Rows.Of(loop) }
-
-// holdRows keeps a call in the row that it has in a drawn frame. It ignores other items.
-func (m *Model) holdRows(f *frame.Frame, call frame.Item) {
+// HoldRows keeps a call in the row that it has in a drawn frame. It ignores other items.
+func (m *Model) HoldRows(f *frame.Frame, call frame.Item) {
 	i := slices.IndexFunc(f.HitAreas, func(a frame.HitArea) bool { return a.Item == call && !a.Rect.Empty() })
-	if i < 0 || callOf(call) == view.NoStage {
+	if i < 0 || CallOf(call) == view.NoStage {
 		return
 	}
 	loop, _ := givenLoop(&m.Viewer)
-	m.editor.Top = f.HitAreas[i].Rect.Y
-	for _, s := range m.loopRows(loop) {
+	m.Editor.Top = f.HitAreas[i].Rect.Y
+	for _, s := range m.LoopRows(loop) {
 		for line, last := nodecode.Find().Of(s); line <= last; line++ {
 			if uint64(line) == call.Number {
 				return
 			}
-			m.editor.Top--
+			m.Editor.Top--
 		}
-	}
-}
-
-// changeCall returns the action that changes the selected call, and gives the loop to all nodes.
-func changeCall(change loopChange) Action {
-	return func(m *Model) {
-		loop, s := editedLoop(&m.Viewer), callOf(m.Viewer.Item(frame.SourcePane))
-		if loop == nil || s == view.NoStage {
-			m.Status.ShowError(m.F("select a call of the loop; %s selects the first one", m.Keys.Of(keyaction.ChangeLoop)))
-			return
-		}
-		if m.makeRoomForLoop() {
-			return // the user could not see what the key would change
-		}
-		m.holdRows(m.Drawn(), m.Viewer.Item(frame.SourcePane))
-		m.editor.Rows = m.loopRows(*loop)
-		changed, why := change(m, *loop, s)
-		if m.Status.Refuse(why) || changed == *loop { // a call can have passed only calls that are off
-			return
-		}
-		m.Begin("loop all "+changed.String(), func(out Outcome) {
-			m.Report(out, 0)
-			selectCall(&m.Viewer, s)
-			if out.Err == nil && !out.forked {
-				m.Status.ShowNote(m.T("all nodes have this loop from their next Ready on"))
-			}
-		})
-	}
-}
-
-// dropTarget returns the other call at a cell to which the mouse has dragged the selected one, NoStage for none.
-func (m *Model) dropTarget(x, y int) view.Stage {
-	if m.draggedRow == 0 || m.draggedRow == y || !m.hasLoopKeys() {
-		return view.NoStage
-	}
-	if area := m.Drawn().HitAt(x, y); area != nil && callOf(area.Item) != callOf(m.Viewer.Item(frame.SourcePane)) {
-		return callOf(area.Item)
-	}
-	return view.NoStage
-}
-
-// dropCall moves the selected call to the row of another one, at the end of a drag.
-func dropCall(m *Model, target view.Stage) {
-	if !m.Status.Refuse(m.Keys.Row(keyaction.LaterCall).WhyNot(m)) {
-		changeCall(moveCallTo(target))(m)
 	}
 }
 
@@ -257,7 +181,7 @@ func (m *Model) loopHints() (hints []frame.Hint) {
 	if m.ShowsHarm() {
 		return []frame.Hint{m.Keys.HintFor(keyaction.Leave, m.Within("key", "back to the loop"))}
 	}
-	if !m.hasLoopKeys() {
+	if !m.HasLoopKeys() {
 		return nil
 	}
 	if len(m.Hints(keyaction.SwitchCall)) == 0 {
@@ -268,7 +192,7 @@ func (m *Model) loopHints() (hints []frame.Hint) {
 
 // possibleChanges returns the actions of loopKeys that do something with the selected line.
 func (m *Model) possibleChanges() []keyaction.ID {
-	loop, s := editedLoop(&m.Viewer), callOf(m.Viewer.Item(frame.SourcePane))
+	loop, s := EditedLoop(&m.Viewer), CallOf(m.Viewer.Item(frame.SourcePane))
 	if loop == nil || s == view.NoStage {
 		return []keyaction.ID{keyaction.WhatBreaks}
 	}
@@ -287,7 +211,7 @@ func (m *Model) loopButtons() (all []Button) {
 	if m.ShowsHarm() {
 		return []Button{{keyaction.ChangeLoop.Name(), m.Within("key", "back to the loop")}}
 	}
-	if !m.hasLoopKeys() || !canChangeLoop(m) {
+	if !m.HasLoopKeys() || !canChangeLoop(m) {
 		return nil
 	}
 	for _, id := range loopActions {

@@ -210,7 +210,7 @@ func TestOnlyALabOffersToChangeTheLoop(t *testing.T) {
 
 // offersNoLoop fails if the screen offers to change the loop. Only a program has the search.
 func offersNoLoop(t testing.TB, m *Model, name string) {
-	if m.hasLoopKeys() || editedLoop(&m.Viewer) != nil || m.offersKey(keyaction.ChangeLoop) {
+	if m.HasLoopKeys() || EditedLoop(&m.Viewer) != nil || m.offersKey(keyaction.ChangeLoop) {
 		t.Errorf("%s offers it", name)
 	}
 	if canSearch := !m.Keys.Row(keyaction.WhatBreaks).Impossible(m); canSearch != (name == "program") {
@@ -232,7 +232,7 @@ func TestTheHarmPlaysFromItsFirstFaultAndEscReturnsToTheLoop(t *testing.T) {
 	playToTheEnd(s.M)
 	s.Shows("before saveWAL. n3 was cut off", "is gone.")
 	s.Press("esc")
-	if names := say.Each(s.M.Viewer.State().Branches, branchName); !slices.Equal(names, []string{"main"}) || callOf(s.M.Viewer.Cursor(s.M.Viewer.Pane())) != view.ApplySnapshot {
+	if names := say.Each(s.M.Viewer.State().Branches, branchName); !slices.Equal(names, []string{"main"}) || CallOf(s.M.Viewer.Cursor(s.M.Viewer.Pane())) != view.ApplySnapshot {
 		t.Errorf("the branches are %v:\n%s", names, s.M.View())
 	}
 	s.Shows("before saveWAL.", "what breaks?")

@@ -131,6 +131,6 @@ func TestAMovingMessageHasAWholeLabel(t *testing.T) {
 func TestTheDiskViewShowsFilesThatAreNewerThanItsSteps(t *testing.T) {
 	s := open(t, 120, 40, "cluster", "settle")
 	s.Press("7")
-	s.M.lookups.disk.Step += 100_000
+	s.M.Lookups.Disk(&s.M.Viewer).Step += 100_000
 	s.Shows("a restart recovers")
 }

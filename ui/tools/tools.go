@@ -7,13 +7,15 @@ import (
 	"raftviz/ui/tools/debugger"
 	"raftviz/ui/tools/help"
 	"raftviz/ui/tools/home"
+	"raftviz/ui/tools/inspector"
+	"raftviz/ui/tools/loop"
 	"raftviz/ui/tools/menus"
 	"raftviz/ui/tools/rest"
 	"raftviz/ui/tools/search"
 )
 
 // All returns new tools for one screen: see screen.Options.Tools. Their order is that of their hooks. The debugger hides the
-// line of curl that rest has added, and takes a typed name before the help does.
+// line of curl that rest has added, takes a typed name before the help does, and an item before the inspector.
 func All() []screen.Tool {
-	return []screen.Tool{&rest.Tool{}, &debugger.Tool{}, help.Tool{}, search.Tool{}, menus.Tool{}, home.Tool{}}
+	return []screen.Tool{&rest.Tool{}, &debugger.Tool{}, inspector.Tool{}, &loop.Tool{}, help.Tool{}, search.Tool{}, &menus.Tool{}, home.Tool{}}
 }

@@ -35,7 +35,7 @@ var exempt = map[string][]string{
 	"the texts are names of panes, roles and states, which the speakers of the panes print": {"ui/frame", "ui/paint"},
 	"readytable_test.go reads the whole table of each run":                                  {"cluster/explain/readylist", "ui/internal/views/readytable"},
 	"busy_test.go and the ring's judge read its texts from the cells of the screen":         {"cluster/explain/notation"},
-	"the laws of the screen try its keys and menus":                                         {"ui/screen", "ui/screen/status", "ui/screen/viewer", "ui/screen/recording", "ui/tools/..."},
+	"the laws of the screen try its keys and menus":                                         {"ui/screen", "ui/screen/status", "ui/screen/viewer", "ui/screen/exit", "ui/screen/seek", "ui/screen/examples", "ui/screen/recording", "ui/tools/..."},
 }
 
 func readTexts(t *testing.T) map[string]*texts.Text {

@@ -1,5 +1,5 @@
 // Package debugger steps a user's program line by line. It owns the place of the walk, the tours of raftexample, and the
-// origins of crashes before a line. It calls package screen, and no other tool.
+// origins of crashes before a line. It calls package screen, and inspector to copy an item.
 package debugger
 
 import (
@@ -10,6 +10,7 @@ import (
 	"raftviz/ui/internal/pane/linewalk"
 	"raftviz/ui/screen"
 	"raftviz/ui/screen/keyaction"
+	"raftviz/ui/tools/inspector"
 )
 
 // Tool is the debugger of one screen. It does nothing unless the nodes are processes of a program.
@@ -37,7 +38,7 @@ func (d *Tool) Equip(m *screen.Model, o screen.Options) error {
 		m.Keys.Bind(id, screen.Queued(do))
 	}
 	m.Keys.Bind(keyaction.Undo, d.undo)
-	m.Keys.Bind(keyaction.Copy, d.copyRecorded)
+
 	if o.Session != nil && o.Mode == nil && o.Session.Lab() != nil && o.Session.Lab().Program() != nil {
 		m.SwitchTo(&programMode{Mode: screen.Narrator(), title: titleOf(o.Session.Lab().Program().Name), script: o.Script})
 	}
@@ -117,6 +118,6 @@ func (d *Tool) copyRecorded(m *screen.Model) {
 	if _, text := d.describeRecorded(m, m.Viewer.Cursor(m.Viewer.Pane())); text != "" {
 		m.CopyText(text)
 	} else {
-		screen.CopySelected(m)
+		inspector.CopySelected(m)
 	}
 }

@@ -61,6 +61,7 @@ func (p *programMode) Traits() screen.Traits {
 func (p *programMode) Start(m *screen.Model, lines []string) {
 	d := screen.ToolOf[*Tool](m)
 	d.supplyTourKeys(m)
+	m.Keys.Bind(keyaction.Copy, d.copyRecorded)
 	m.Begin(lines[0], func(screen.Outcome) {
 		m.MarkAllSaved()
 		p.Welcome(m)

@@ -28,6 +28,7 @@ import (
 	"raftviz/ui/internal/link"
 	"raftviz/ui/screen"
 	"raftviz/ui/screen/cmdrunner"
+	"raftviz/ui/screen/examples"
 	"raftviz/ui/screen/screentest"
 	"raftviz/ui/screen/status"
 )
@@ -260,7 +261,7 @@ func returnsFromOtherScreens(s *tester) {
 		func() { s.Enter("examples put") },
 		func() { s.Enter("open run.raft") },
 		func() {
-			s.Paste("https://example.org/#" + link.Link{Example: screen.Examples[0].Name, Step: link.NoStep}.String())
+			s.Paste("https://example.org/#" + link.Link{Example: examples.All[0].Name, Step: link.NoStep}.String())
 		},
 	} {
 		if open(); s.M.Viewer.RunsProgram() {

@@ -1,5 +1,5 @@
 // Package help explains the keys, the signs and the terms of the screen. It owns the dialogs of the help. It calls package
-// screen, and rest for the requests of curl.
+// screen, rest for the requests of curl, and inspector.
 package help
 
 import (

@@ -19,7 +19,9 @@ import (
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
 	"raftviz/ui/screen"
+	"raftviz/ui/screen/complete"
 	"raftviz/ui/screen/keyaction"
+	"raftviz/ui/tools/inspector"
 	"raftviz/ui/tools/rest"
 )
 
@@ -90,7 +92,7 @@ func termInScript(name string) say.Sayer {
 // explainTerm shows the explanation of a term or a name. It returns false if the line does not ask for one.
 func explainTerm(m *screen.Model, line command.Line) bool {
 	first, name, asks := strings.Cut(line.Text, " ")
-	if name = strings.TrimSpace(name); !asks || !strings.EqualFold(first+" ", screen.HelpWord) || command.Find(name) != nil {
+	if name = strings.TrimSpace(name); !asks || !strings.EqualFold(first+" ", complete.Help) || command.Find(name) != nil {
 		return false
 	}
 	if title, paragraphs := findTerm(name); paragraphs != nil {
@@ -104,7 +106,7 @@ func explainTerm(m *screen.Model, line command.Line) bool {
 	if raftexample.Find(name) == nil {
 		return refuseUnknownTerm(m, line, name)
 	}
-	m.ShowDescription(inspect.Describe(m.Frame(), frame.Item{Kind: frame.Identifier, Node: m.Viewer.Situation().Node(), Name: name}))
+	inspector.ShowDescription(m, inspect.Describe(m.Frame(), frame.Item{Kind: frame.Identifier, Node: m.Viewer.Situation().Node(), Name: name}))
 	return true
 }
 
@@ -220,7 +222,7 @@ func (h *helpPage) addCurl(m *screen.Model) {
 // explainCurl opens the help about curl. It returns false if the line does not ask for it.
 func explainCurl(m *screen.Model, line string) bool {
 	words := strings.Fields(strings.ToLower(line))
-	if slices.Index(words, curlWord) != 0 && strings.Join(words, " ") != screen.HelpWord+curlWord {
+	if slices.Index(words, curlWord) != 0 && strings.Join(words, " ") != complete.Help+curlWord {
 		return false
 	}
 	t, _ := rest.FindTarget(m)

@@ -20,6 +20,7 @@ import (
 	"raftviz/ui/internal/scene"
 	"raftviz/ui/lang"
 	"raftviz/ui/screen"
+	"raftviz/ui/screen/examples"
 	"raftviz/ui/screen/keyaction"
 	"raftviz/ui/tools/debugger"
 	"raftviz/ui/tools/rest"
@@ -34,12 +35,17 @@ func (Tool) Equip(m *screen.Model, _ screen.Options) error {
 	return nil
 }
 
-// Takes opens the menu of the examples.
+// Takes opens the menus of the examples and of the rescued sessions.
 func (Tool) Takes(m *screen.Model, in screen.Input) bool {
-	if in.Menu == screen.ExamplesMenu {
+	switch in.Menu {
+	case screen.ExamplesMenu:
 		openExamples(m)
+	case screen.RescuedMenu:
+		openRescued(m)
+	default:
+		return false
 	}
-	return in.Menu == screen.ExamplesMenu
+	return true
 }
 
 // homeScreen is the overlay. It says what the program is, and has a menu of what to do next.
@@ -166,7 +172,7 @@ func (h *homeScreen) Press(m *screen.Model, k tea.KeyMsg) {
 			return
 		}
 		if k.String() == screen.RescuedKey && m.Home.Rescued > 0 {
-			screen.OpenRescued(m)
+			openRescued(m)
 			return
 		}
 		h.Menu.Press(m, k)
@@ -296,7 +302,7 @@ func openExamples(m *screen.Model, further ...screen.Item) {
 		if m.Viewer.RunsExample() {
 			items = slices.Concat([]screen.Item{{Does: m.Say(debugger.ToursTitle), IsHeading: true}}, screen.ToolOf[*debugger.Tool](m).TourItems(m), []screen.Item{{Does: m.T("on raftviz's own nodes"), IsHeading: true}})
 		}
-		for _, e := range screen.Examples {
+		for _, e := range examples.All {
 			if isModel := e.View == "inside"; isModel && m.Viewer.RunsExample() { // the tours show the real program
 				continue
 			}

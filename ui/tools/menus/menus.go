@@ -1,5 +1,5 @@
 // Package menus has the menus of members, faults, reads, branches and breakpoints, and those of a touch screen. It owns
-// only these overlays. It calls package screen, and debugger for the snapshots of raftexample.
+// these overlays, and the form of a put. It calls package screen, inspector, and debugger for the snapshots of raftexample.
 package menus
 
 import (
@@ -11,16 +11,23 @@ import (
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
+	"raftviz/ui/internal/dialog"
 	"raftviz/ui/internal/pane/offer"
 	"raftviz/ui/screen"
 	"raftviz/ui/screen/keyaction"
 )
 
 // Tool has the menus of a screen.
-type Tool struct{ screen.NoHooks }
+type Tool struct {
+	screen.NoHooks
+	// lastPut is the last put of the form, zero before the first.
+	lastPut dialog.Put
+}
 
 // Equip binds the keys that open menus.
-func (Tool) Equip(m *screen.Model, _ screen.Options) error {
+func (t *Tool) Equip(m *screen.Model, _ screen.Options) error {
+	m.Keys.Bind(keyaction.Put, t.openPut)
+	m.Keys.Bind(keyaction.Follow, toggleFollow)
 	m.Keys.Bind(keyaction.Get, openReads)
 	m.Keys.Bind(keyaction.Branches, openBranches)
 	m.Keys.Bind(keyaction.Breakpoint, openBreakpoints)
@@ -32,7 +39,7 @@ func (Tool) Equip(m *screen.Model, _ screen.Options) error {
 }
 
 // Takes opens the menus of a touch screen.
-func (Tool) Takes(m *screen.Model, in screen.Input) bool {
+func (*Tool) Takes(m *screen.Model, in screen.Input) bool {
 	switch {
 	case in.Way == screen.ByTap:
 		return offerActions(m, in.Tap)

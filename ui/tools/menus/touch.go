@@ -13,6 +13,7 @@ import (
 	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/screen"
 	"raftviz/ui/screen/keyaction"
+	"raftviz/ui/tools/inspector"
 )
 
 // This file has the menus that a tap opens. They need no keyboard.
@@ -180,5 +181,5 @@ func messageItems(m *screen.Model, which string) (items []screen.Item) {
 }
 
 func inspectItem(m *screen.Model, what frame.Item) screen.Item {
-	return screen.Item{Does: m.Keys.TapLabel(keyaction.Inspect), Act: func(m *screen.Model) { m.ShowDescription(inspect.Describe(m.Drawn(), what)) }}
+	return screen.Item{Does: m.Keys.TapLabel(keyaction.Inspect), Act: func(m *screen.Model) { inspector.ShowDescription(m, inspect.Describe(m.Drawn(), what)) }}
 }

@@ -35,8 +35,8 @@ func (m *Model) AwaitsVote() bool {
 	return user.OpenVote.IsIn(w.Lesson) && user.OpenVote.Step == w.Step
 }
 
-// whyVoting returns why the screen gives no details now, "" if it does.
-func whyVoting(m *Model) string {
+// WhyVoting returns why the screen gives no details now, "" if it does.
+func WhyVoting(m *Model) string {
 	switch {
 	case !m.AwaitsVote():
 		return ""
@@ -65,23 +65,23 @@ func (b *Binding) whyHinting(m *Model) string {
 	if b.Place == OnLesson || !m.AwaitsVote() {
 		return ""
 	}
-	return Unless(slices.Contains(hintlessActions, b.ID), whyVoting(m))
+	return Unless(slices.Contains(hintlessActions, b.ID), WhyVoting(m))
 }
 
 // whyHinting returns why a line of the prompt does not run during a vote, "" if it runs.
 func (s Shell) whyHinting(line command.Line) string {
 	m := s.m
 	hintless := Shell{m: m, words: slices.Concat([]PromptWord{homeScreenWord(), quitWord()}, LearnWords(), LookWords(), m.role.Words(), m.mode.Words())}
-	return Unless(line.Is("help") || hintless.WordOf(line.Text) != nil, whyVoting(m))
+	return Unless(line.Is("help") || hintless.WordOf(line.Text) != nil, WhyVoting(m))
 }
 
 // isVote reports whether a key is a vote that the open box must not take.
 func (m *Model) isVote(k tea.KeyMsg) bool {
-	return m.AwaitsVote() && m.mode.Traits().ReadOnly && !m.isTyping() && m.isAnswerKey(k, len(m.mode.Lesson().Question().Options))
+	return m.AwaitsVote() && m.mode.Traits().ReadOnly && !m.isTyping() && m.IsAnswerKey(k, len(m.mode.Lesson().Question().Options))
 }
 
-// isAnswerKey reports whether a key chooses one of so many options.
-func (m *Model) isAnswerKey(k tea.KeyMsg, options int) bool {
+// IsAnswerKey reports whether a key chooses one of so many options.
+func (m *Model) IsAnswerKey(k tea.KeyMsg, options int) bool {
 	action := m.Keys.ActionIn(OnLesson, k)
 	for option := range options {
 		if action == keyaction.Answer(option+1) {
@@ -94,11 +94,11 @@ func (m *Model) isAnswerKey(k tea.KeyMsg, options int) bool {
 // isTyping reports whether the open box has text of the user, which their next key continues.
 func (m *Model) isTyping() bool {
 	switch box := m.Overlay.(type) {
-	case *promptLine:
+	case *PromptLine:
 		return box.Input.Value() != ""
 	case *Pager:
 		return box.Searching()
-	case *form, *namePrompt:
+	case TextBox:
 		return true
 	}
 	return false

@@ -1,4 +1,4 @@
-package screen
+package menus
 
 import (
 	"fmt"
@@ -9,93 +9,20 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/dialog"
 	"raftviz/ui/internal/filter"
+	"raftviz/ui/internal/pane/offer"
+	"raftviz/ui/screen"
 	"raftviz/ui/screen/keyaction"
 )
 
-func (m *Model) clearFilter() {
-	m.Viewer.SetFilter(filter.Filter{})
-	if showsTable(m) {
-		m.Status.ShowNote(m.T("all Readies are shown"))
-		return
-	}
-	m.Status.ShowNote(m.T("all events are shown"))
-}
-
-// searchMore searches the next steps for the filter. It causes another update, which searches further, until all steps are searched.
-func (m *Model) searchMore() {
-	if m.Viewer.Found() == nil {
-		return
-	}
-	if m.Viewer.Search(showsTable(m)) {
-		m.Async(func() tea.Msg { return func() {} })
-	}
-	if do := m.awaited; do != nil && m.running == nil {
-		m.awaited = nil
-		do(m)
-	}
-}
-
-// await repeats an action after each part of the search, because the search has not found enough for it yet.
-// The next key or click cancels this.
-func (m *Model) await(do Action) {
-	m.awaited = do
-	m.Status.ShowNote(m.F("searching… %d%%", m.Viewer.Found().Done(m.Viewer.Len())))
-}
-
-// toMatch returns an action that goes to the next step with a matching event, or to the previous
-// one if by is -1.
-func toMatch(by int) Action {
-	return func(m *Model) {
-		step, known := m.Viewer.Found().Next(m.Viewer.At(), by, m.Viewer.Len())
-		switch {
-		case !known:
-			m.await(toMatch(by))
-		case step < 0:
-			m.Status.ShowError(whyNoMatch(by)(m))
-		case m.Viewer.Found().Readies != nil:
-			goToRow(m, frame.Item{Node: m.Viewer.Step(step).Node, Step: step})
-		default:
-			m.Viewer.Deselect(frame.EventsPane)
-			m.lookAt(step)
-		}
-	}
-}
-
-// whyNoMatch returns a function that says why toMatch(by) can do nothing.
-func whyNoMatch(by int) Reason {
-	return func(m *Model) string {
-		if m.Viewer.Found() == nil {
-			return m.Status.Join(m.F("no filter is set; %s sets one", m.Keys.Of(keyaction.Filter)), nameKeyForReady(m, by))
-		}
-		step, known := m.Viewer.Found().Next(m.Viewer.At(), by, m.Viewer.Len())
-		switch {
-		case step >= 0 || !known:
-			return ""
-		case by > 0:
-			return m.F("no later event matches %s", m.Viewer.Found().Filter.Text)
-		}
-		return m.F("no earlier event matches %s", m.Viewer.Found().Filter.Text)
-	}
-}
-
-// showEvents moves the focus to the events or the table of Readies. If the view has neither, it shows the view of events.
-func (m *Model) showEvents() {
-	m.Viewer.Zoom(m.Viewer.Zoomed() && m.Viewer.Pane() == frame.EventsPane)
-	if m.Viewer.Page() == frame.ReadyPage && !m.HasLesson() && !showsTable(m) {
-		m.Viewer.ShowTable()
-	}
-	if m.Layout().Panes[frame.EventsPane].Empty() {
-		m.ShowView(frame.EventsPage)
-	}
-	m.Viewer.Focus(frame.EventsPane)
-}
+// This file has the menu of the filters that fit the selected item, and the form of a put.
 
 // toggleFollow opens a menu of filters for the selected item. If there is a filter already, it
 // shows all events again.
-func toggleFollow(m *Model) {
+func toggleFollow(m *screen.Model) {
 	if m.Viewer.Found() != nil {
-		m.clearFilter()
+		m.ClearFilter()
 		return
 	}
 	f := m.Drawn()
@@ -108,24 +35,24 @@ func toggleFollow(m *Model) {
 		m.Status.ShowError(m.T("no filter fits the selected item"))
 		return
 	}
-	m.OpenMenu(Menu{Title: m.T("follow"), Items: func(*Model) []Item { return choices }})
+	m.OpenMenu(screen.Menu{Title: m.T("follow"), Items: func(*screen.Model) []screen.Item { return choices }})
 }
 
 // followItems returns a menu item for each filter that fits item t.
-func followItems(f *frame.Frame, t frame.Item) []Item {
-	var items []Item
+func followItems(f *frame.Frame, t frame.Item) []screen.Item {
+	var items []screen.Item
 	// text is shown, and whole makes the filter.
 	addLong := func(key, does, text string, whole func() string) {
-		filterBy := func(m *Model) {
+		filterBy := func(m *screen.Model) {
 			if isOfMessage := key == "m"; isOfMessage && m.Viewer.IsTable(frame.EventsPane) { // there, #6 is a Ready
 				m.ShowView(frame.EventsPage)
 			}
-			m.showEvents()
+			m.ShowEvents()
 			f, _ := filter.ParseIn(m.Viewer.View(), whole()) // the text is a valid filter
 			m.Viewer.SetFilter(f)
 			m.Status.ShowNote(m.F("following %s; %s shows all again", text, m.Keys.Of(keyaction.Follow)))
 		}
-		items = append(items, Item{Key: key, Does: does, About: "/" + text, Act: filterBy})
+		items = append(items, screen.Item{Key: key, Does: does, About: "/" + text, Act: filterBy})
 	}
 	add := func(key, does, text string) { addLong(key, does, text, func() string { return text }) }
 	node, keys, kind, message := subjects(f, t)
@@ -181,3 +108,54 @@ func subjects(f *frame.Frame, t frame.Item) (node view.NodeID, keys []string, ki
 	}
 	return node, keys, kind, message
 }
+
+// form is the overlay for a put.
+type form struct {
+	*dialog.Form
+	// runsFirst is set if the form has offered to run the cluster until it has a leader.
+	runsFirst bool
+	// last gets the put that the user submits.
+	last *dialog.Put
+}
+
+func (t *Tool) openPut(m *screen.Model) {
+	fo := dialog.NewForm(m.Language, t.lastPut)
+	o := offer.Put(m.Viewer.View())
+	if m.CanRunFirst(o) {
+		fo.Note = m.Status.Join(m.Say(o.Why), m.F("%s first runs until a leader is ready", m.Keys.Of(keyaction.FormEnter)))
+	} else if o.Exists() {
+		fo.Note = m.Status.Join(m.Say(o.Why), m.RemedyFromDialog(o, keyaction.FormClose))
+	}
+	m.Overlay = &form{fo, m.CanRunFirst(o), &t.lastPut}
+}
+
+func (fo *form) Press(m *screen.Model, k tea.KeyMsg) {
+	switch fo.Key(m.Keys.ActionIn(screen.InForm, k), k) {
+	case dialog.Closed:
+		m.Overlay = nil
+	case dialog.Submitted:
+		put := fo.Put()
+		m.Overlay, *fo.last = nil, put
+		request := func(m *screen.Model) { m.Run(put.Line()) }
+		if fo.runsFirst {
+			m.InTurn(func(m *screen.Model) { m.RunFirst(request) })
+		} else {
+			m.InTurn(request)
+		}
+	}
+}
+
+func (fo *form) Choose(_ *screen.Model, i int) { fo.Field = i }
+
+func (fo *form) Scroll(*screen.Model, int) {}
+
+func (fo *form) Show(m *screen.Model, f *frame.Frame) {
+	f.Dialog, fo.Keys = &fo.Dialog, m.Keys.PlaceHints(screen.InForm)
+	for i, h := range fo.Keys {
+		if h.Action == keyaction.FormEnter.Name() && fo.HasWholePair() {
+			fo.Keys[i].Does = m.Within("key", "put")
+		}
+	}
+}
+
+func (*form) TakesLinks() bool { return true }

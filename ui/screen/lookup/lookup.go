@@ -1,12 +1,12 @@
-package screen
+// Package lookup finds the data that some views need besides the steps: the files of a node, and whether the operations of the
+// clients are linearizable. It owns the last results. It reads the viewer, and the lab through the engine.
+package lookup
 
 import (
 	"cmp"
 	"math"
 	"slices"
 	"time"
-
-	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/cluster"
 	"raftviz/cluster/disk"
@@ -17,17 +17,15 @@ import (
 	"raftviz/ui/screen/viewer"
 )
 
-// lookups has the data that some views need besides the steps: the files of a node, and whether
-// the operations of the clients are linearizable. A lookup runs in the background, and only while
-// no command runs.
-type lookups struct {
-	// looking is set during a lookup.
-	looking bool
+// Lookups has the last results. A lookup runs in the background, and only while no command runs.
+type Lookups struct {
+	// isRunning is set during a lookup.
+	isRunning bool
 	finding
-	// looked is when the last lookup has ended.
-	looked time.Time
-	// checked is the step at which the user has run the command "check".
-	checked int
+	// endedAt is when the last lookup has ended.
+	endedAt time.Time
+	// checkedStep is the step at which the user has run the command "check".
+	checkedStep int
 }
 
 // finding is the result of lookups in a lab. disk and verdict are nil if they were not looked up. It is
@@ -41,16 +39,17 @@ type finding struct {
 const (
 	// lookupInterval is the shortest time between two lookups while the cluster makes steps.
 	lookupInterval = 300 * time.Millisecond
-	// maxAutoChecked is the number of operations that are checked without the command "check".
-	maxAutoChecked = 2000
+	// MaxAutoChecked is the number of operations that are checked without the command "check".
+	MaxAutoChecked = 2000
 	// newestFiles stands for the newest step of the lab. In a live cluster, that is ahead of the screen.
 	newestFiles = math.MaxInt
 )
 
 // take adds the result of a lookup. If this is the first one in a new lab, it drops the results of
 // the old lab.
-func (l *lookups) take(f finding) {
-	l.looking, l.looked = false, time.Now()
+func (l *Lookups) take(f finding) {
+	l.isRunning = false
+	l.NoteEnd(time.Now())
 	if f.lab != nil && f.lab != l.lab {
 		l.finding = finding{lab: f.lab}
 	}
@@ -58,35 +57,54 @@ func (l *lookups) take(f finding) {
 	l.verdict = cmp.Or(f.verdict, l.verdict)
 }
 
-// lookUp starts a lookup if the view needs one and no command runs.
-func (l *lookups) lookUp(m *Model) {
-	if l.looking || m.running != nil || m.Viewer.Lab() == nil {
-		return
+// Next returns the lookup that the view needs, nil for none. No command may be running. The lookup can run in any goroutine,
+// and returns the function that takes its result. paced is set while the steps change too fast for a lookup at each one.
+func (l *Lookups) Next(v *viewer.Viewer, e *cmdrunner.Engine, paced bool) (look func() (take func())) {
+	if l.isRunning || v.Lab() == nil {
+		return nil
 	}
-	e, lab, id, at := m.Engine, m.Viewer.Lab(), m.Viewer.Selected(), m.Viewer.At()
+	var find func() finding
+	lab, id, at, waits := v.Lab(), v.Selected(), v.At(), paced && time.Since(l.endedAt) < lookupInterval
 	switch {
-	case m.Viewer.Page() == frame.DiskPage && l.wantsFiles(m):
-		if !m.Viewer.Past() {
+	case v.Page() == frame.DiskPage && l.wantsFiles(v, waits):
+		if !v.Past() {
 			at = newestFiles
 		}
-		l.find(m, func() finding { return findFiles(e, lab, id, at) })
-	case (m.Viewer.Page() == frame.KeyValuePage || hasAnsweredRead(&m.Viewer)) && l.wantsVerdict(m):
-		l.find(m, func() finding { return findVerdict(e, lab, at) })
+		find = func() finding { return findFiles(e, lab, id, at) }
+	case (v.Page() == frame.KeyValuePage || hasAnsweredRead(v)) && !waits && l.wantsVerdict(v):
+		find = func() finding { return findVerdict(e, lab, at) }
+	default:
+		return nil
+	}
+	l.isRunning = true
+	return func() func() {
+		found := find()
+		return func() { l.take(found) }
 	}
 }
 
-// find runs a lookup in the background, and then takes its result.
-func (l *lookups) find(m *Model, look func() finding) {
-	l.looking = true
-	m.Async(func() tea.Msg {
-		found := look()
-		return func() { l.take(found) }
-	})
+// IsRunning reports whether a lookup has begun, and its result was not taken yet.
+func (l *Lookups) IsRunning() bool { return l.isRunning }
+
+// NoteCheck asks for a verdict at a step, however many operations it has.
+func (l *Lookups) NoteCheck(step int) { l.checkedStep = step }
+
+// Use replaces the results by those that were found elsewhere. files and verdict can be nil.
+func (l *Lookups) Use(lab *cluster.Lab, files *frame.Disk, verdict *frame.Verdict) {
+	l.finding = finding{lab, files, verdict}
 }
 
-// shownDisk returns the files of the selected node, nil before they were read. Those of an earlier step stay until the
+// NoteEnd sets the time at which the last lookup has ended.
+func (l *Lookups) NoteEnd(at time.Time) { l.endedAt = at }
+
+// Show adds the results for the viewer's step to a frame.
+func (l *Lookups) Show(v *viewer.Viewer, f *frame.Frame) {
+	f.Disk, f.Verdict, f.Checks = l.Disk(v), l.Verdict(v), fewOperations(v)
+}
+
+// Disk returns the files of the selected node, nil before they were read. Those of an earlier step stay until the
 // next ones are read. Those of a later step are not shown in the past, but a recording has no others.
-func (l *lookups) shownDisk(v *viewer.Viewer) *frame.Disk {
+func (l *Lookups) Disk(v *viewer.Viewer) *frame.Disk {
 	d := l.disk
 	switch {
 	case d == nil || l.lab != v.Lab() || d.Node != v.Selected():
@@ -112,23 +130,14 @@ func hasSameFiles(v *viewer.Viewer, later int) bool {
 // wantsFiles reports whether the files are to be read now. They are if they were not read for the
 // selected node, or for an earlier step than the shown one. While the cluster plays, lookupInterval must have
 // passed since the last time.
-func (l *lookups) wantsFiles(m *Model) bool {
-	v := &m.Viewer
-	d := l.shownDisk(v)
-	return d == nil || d.Step < v.At() && !l.justLooked(m)
+func (l *Lookups) wantsFiles(v *viewer.Viewer, waits bool) bool {
+	d := l.Disk(v)
+	return d == nil || d.Step < v.At() && !waits
 }
 
-// justLooked reports whether a lookup must wait, because the cluster plays and the last one has just ended.
-func (l *lookups) justLooked(m *Model) bool {
-	if m.mode.Traits().Lingers && m.Viewer.Past() {
-		return false
-	}
-	return (m.Player.On() || m.Viewer.ClusterRuns()) && time.Since(l.looked) < lookupInterval
-}
-
-// shownVerdict returns the last verdict. It returns nil if there is none, or if that verdict is
+// Verdict returns the last verdict. It returns nil if there is none, or if that verdict is
 // about a later step than the shown one.
-func (l *lookups) shownVerdict(v *viewer.Viewer) *frame.Verdict {
+func (l *Lookups) Verdict(v *viewer.Viewer) *frame.Verdict {
 	if last := l.verdict; last != nil && l.lab == v.Lab() && last.Step <= v.At() {
 		return last
 	}
@@ -143,13 +152,12 @@ func hasAnsweredRead(v *viewer.Viewer) bool {
 // wantsVerdict reports whether the operations are to be checked now: the user has asked for it,
 // or an operation has begun or ended since the last verdict. A violation that was found stays, so it is not
 // looked for again while the cluster plays.
-func (l *lookups) wantsVerdict(m *Model) bool {
-	v := &m.Viewer
-	last := l.shownVerdict(v)
+func (l *Lookups) wantsVerdict(v *viewer.Viewer) bool {
+	last := l.Verdict(v)
 	switch {
-	case last != nil && (last.Step == v.At() || v.Playing() && len(last.Violations) > 0), l.justLooked(m):
+	case last != nil && (last.Step == v.At() || v.Playing() && len(last.Violations) > 0):
 		return false
-	case l.checked == v.At() && v.At() > 0:
+	case l.checkedStep == v.At() && v.At() > 0:
 		return true
 	case !fewOperations(v):
 		return false
@@ -183,4 +191,10 @@ func findVerdict(e *cmdrunner.Engine, lab *cluster.Lab, at int) (f finding) {
 		f = finding{lab: lab, verdict: &frame.Verdict{Step: at, Operations: lab.Operations(at), Violations: lab.Linearizable(at), Unjudged: lab.Unjudged(at)}}
 	})
 	return f
+}
+
+// fewOperations reports whether the operations are few enough to be checked without the command
+// "check".
+func fewOperations(v *viewer.Viewer) bool {
+	return len(v.Summary().OperationsUpTo(v.At())) <= MaxAutoChecked
 }

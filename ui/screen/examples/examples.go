@@ -1,4 +1,6 @@
-package screen
+// Package examples has the short scripts that the screen plays, with their titles and Captions. It calls only the parser of
+// scripts.
+package examples
 
 import (
 	"cmp"
@@ -7,7 +9,7 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
-	"raftviz/ui/frame"
+	"raftviz/cluster/view"
 	"raftviz/ui/internal/link"
 	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/screen/player"
@@ -23,12 +25,12 @@ type Example struct {
 	// View is one of frame.ViewNames.
 	View  string
 	speed player.Speed
-	// captions has a text for each paragraph, and one for the last step. Package story tells the steps that have none.
-	captions []say.Word
+	// Captions has a text for each paragraph, and one for the last step. Package story tells the steps that have none.
+	Captions []say.Word
 }
 
-// Examples are the examples in the order of their menu.
-var Examples = []Example{
+// All are the examples in the order of their menu.
+var All = []Example{
 	{"election", "An election", ringlayout.ViewName, player.Normal, nil},
 	{"put", "A write, stage by stage", ringlayout.ViewName, narratedSpeed, nil},
 	{"snapshot", "A snapshot is taken and sent", ringlayout.ViewName, narratedSpeed, []say.Word{
@@ -78,13 +80,13 @@ var Examples = []Example{
 	}},
 }
 
-//go:embed examples
+//go:embed *.raft
 var exampleScripts embed.FS
 
 // script returns the example's script.
 func (e *Example) script() *script.Script {
 	file := "examples/" + e.Name + ".raft"
-	text, err := exampleScripts.ReadFile(file)
+	text, err := exampleScripts.ReadFile(e.Name + ".raft")
 	if err != nil {
 		panic(err) // a test reads all examples
 	}
@@ -95,48 +97,26 @@ func (e *Example) script() *script.Script {
 	return s
 }
 
-// link returns the link that plays the example from its beginning.
-func (e *Example) link() link.Link { return link.Link{Example: e.Name, Step: link.NoStep} }
-
-func (n *narrator) Place(m *Model) (string, link.Link) {
-	if n.example == nil {
-		return n.labMode.Place(m)
-	}
-	return m.Say(n.example.Title), n.example.link()
+// ScriptOn returns the example's script for some versions of raft.
+func (e *Example) ScriptOn(versions view.Versions) *script.Script {
+	s := e.script()
+	s.UseRaft(versions)
+	return s
 }
 
-// Share copies the link to the example, unless the user has given commands of their own.
-func (n *narrator) Share(m *Model) (SharedLink, error) {
-	s, err := n.labMode.Share(m)
-	if err != nil || n.example == nil || m.choseNewerRaft() { // the link to an example has no version
-		return s, err
-	}
-	whole := n.example.link()
-	if m.HasWork() {
-		s.After = m.T("This link plays the example from its beginning:") + "\n" + m.addressOf(whole)
-		return s, nil
-	}
-	return SharedLink{Link: whole, After: m.T("This link shows the present step instead:") + "\n" + m.addressOf(s.Link)}, nil
-}
+// Link returns the link that plays the example from its beginning.
+func (e *Example) Link() link.Link { return link.Link{Example: e.Name, Step: link.NoStep} }
 
-// FormatLines returns the command of each line as text.
-func FormatLines(lines []script.Line) []string {
-	return say.Each(lines, func(l script.Line) string { return l.Command.String() })
-}
-
-func exampleNamed(name string) *Example {
-	if i := slices.IndexFunc(Examples, func(e Example) bool { return e.Name == name }); i >= 0 {
-		return &Examples[i]
+// Named returns the example with a name, nil for none.
+func Named(name string) *Example {
+	if i := slices.IndexFunc(All, func(e Example) bool { return e.Name == name }); i >= 0 {
+		return &All[i]
 	}
 	return nil
 }
 
-func exampleNames() []string { return say.Each(Examples, func(e Example) string { return e.Name }) }
-
-// ShowExample returns the action that opens an example above the current screen.
-func ShowExample(name string) Action {
-	return func(m *Model) { m.Open(Options{example: exampleNamed(name)}) }
-}
+// Names returns the names of all examples.
+func Names() []string { return say.Each(All, func(e Example) string { return e.Name }) }
 
 // narratedSpeed is the speed at which each stage can be read.
 const narratedSpeed player.Speed = 2
@@ -144,13 +124,18 @@ const narratedSpeed player.Speed = 2
 // byTicks is the speed of an example that does not play. The user steps it tick by tick.
 const byTicks player.Speed = 0
 
-func (e *Example) playSpeed() player.Speed { return cmp.Or(e.speed, player.Normal) }
+// PlaySpeed returns the speed with which the example begins.
+func (e *Example) PlaySpeed() player.Speed { return cmp.Or(e.speed, player.Normal) }
+
+// GoesByTicks reports whether the user steps the example tick by tick. It shows what the timers count.
+func (e *Example) GoesByTicks() bool { return e.speed == byTicks }
 
 // tourCaption is a caption of the tour of raftexample. The tour has one example for each version, and their scripts have
 // the same paragraphs. in2020 is "" if both versions do the same.
 type tourCaption struct{ in36, in2020 say.Word }
 
-func (c tourCaption) of36() say.Word   { return c.in36 }
+func (c tourCaption) of36() say.Word { return c.in36 }
+
 func (c tourCaption) of2020() say.Word { return cmp.Or(c.in2020, c.in36) }
 
 var tourCaptions = []tourCaption{
@@ -202,26 +187,4 @@ var tourCaptions = []tourCaption{
 		in36:   "n1 serves x=1 again. In :examples raftexample-2020 this restart hangs. raftviz debug raftexample steps the real program.",
 		in2020: "The restart hangs: raft runs, but the REST API never opens. :walk nil explains the fix; raftviz debug raftexample runs it.",
 	},
-}
-
-// tours reports whether the screen shows a step of a tour. esc then stays at this step and in the view inside.
-func (n *narrator) tours(m *Model) bool {
-	hasRun := n.lab != nil && m.Viewer.Lab() == n.lab
-	return hasRun && n.example.View == frame.InsidePage.String() && m.Viewer.At() <= n.ends[len(n.ends)-1]
-}
-
-func (n *narrator) WayBack(m *Model) Action {
-	if n.tours(m) {
-		return nil
-	}
-	return n.labMode.WayBack(m)
-}
-
-func (n *narrator) Escape(m *Model) {
-	if !n.tours(m) {
-		n.labMode.Escape(m)
-		return
-	}
-	m.Viewer.SetPage(frame.InsidePage)
-	focusMainPane(m)
 }
