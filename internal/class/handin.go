@@ -220,7 +220,7 @@ func (g *guest) handInSession(m *screen.Model, name string) (note string, err er
 	r, err := g.student.PutSession(name, header.Above(session))
 	_, _, ofTasks := g.student.Flush()
 	if err == nil {
-		m.MarkSaved()
+		m.Work.MarkSaved(m)
 	}
 	return withReplaced(m, r, m.F("%d steps are handed in as %s", now.Branch.Newest, r.Name)), cmp.Or(err, ofTasks)
 }
@@ -251,7 +251,7 @@ func (g *guest) handInTasks(m *screen.Model, name string) (note string, err erro
 		return m.T("your earlier solution is better, and stays; to replace it, repeat :hand-in"), err
 	}
 	if err == nil {
-		m.MarkSaved()
+		m.Work.MarkSaved(m)
 	}
 	return receiptText(m, r, work), err
 }

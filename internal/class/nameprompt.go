@@ -36,7 +36,7 @@ func askName(m *screen.Model, set func(name string) error) bool {
 func (p *namePrompt) isBlank() bool { return strings.TrimSpace(p.Input.Value()) == "" }
 
 func (p *namePrompt) Press(m *screen.Model, k tea.KeyMsg) {
-	if p.isBlank() && m.IsAnswerKey(k, walkthrough.MaxOptions) {
+	if p.isBlank() && m.Keys.IsAnswerKey(k, walkthrough.MaxOptions) {
 		m.MainKey(k)
 		return
 	}

@@ -183,10 +183,10 @@ func (l *lessonMode) FirstKeys(m *screen.Model, ofLesson []frame.Hint) (keys []f
 		return append(keys, l.moveHints(m)...), false
 	}
 	if m.Away() && l.walk.Presents != nil {
-		return slices.Concat(keys[:min(1, len(keys))], m.Hints(freePlayKeys...)), false
+		return slices.Concat(keys[:min(1, len(keys))], m.Keys.Hints(m, freePlayKeys...)), false
 	}
 	if l.walk.IsAboutTicks() && (l.beforeStep(m) || l.midStep(m)) {
-		keys = slices.Insert(keys, min(1, len(keys)), m.Hints(keyaction.NextTick)...)
+		keys = slices.Insert(keys, min(1, len(keys)), m.Keys.Hints(m, keyaction.NextTick)...)
 	}
 	if l.PlaysStep(m) || l.midStep(m) && l.walk.Presents != nil { // a reader has the keys of the lab
 		does := m.Within("key", "play")
@@ -247,8 +247,8 @@ func (l *lessonMode) begin(m *screen.Model) {
 
 // returnToStep shows the cluster of the reader's position again. From the harm of a loop, it returns to that loop.
 func (l *lessonMode) returnToStep(m *screen.Model) {
-	if m.ShowsHarm() {
-		m.ShowLoop()
+	if m.Finding.ShowsHarm(m) {
+		m.Editor.Show(m)
 		return
 	}
 	click := l.walk.Click
@@ -420,9 +420,9 @@ func (l *lessonMode) showStepView(m *screen.Model) {
 	m.Viewer.ShowTicks(l.walk.Detail().HasTicks())
 	m.Viewer.PinNode(view.NodeID(looks.Node))
 	if s.Task != nil && s.Task == l.attempted && slices.Contains(l.needed, keyaction.ID(keyaction.ChangeLoop)) {
-		m.BeginLoop()
+		m.Editor.Begin(m)
 	} else if s.Task == nil {
-		m.UnselectCall()
+		m.Editor.UnselectCall(m)
 	}
 	l.selectNodeOfText(m)
 }

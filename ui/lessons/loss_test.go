@@ -34,8 +34,8 @@ func TestEachWayOutOfALessonKeepsWorkOrAsks(t *testing.T) {
 			p.Enter("walk ours.md")
 			p.Press(tt.keys...)
 			work := p.M
-			if work.LosesWork() != tt.isLost {
-				t.Fatalf("LosesWork is %v", work.LosesWork())
+			if work.Work.WouldBeLost(work) != tt.isLost {
+				t.Fatalf("LosesWork is %v", work.Work.WouldBeLost(work))
 			}
 			if !tt.isLost {
 				p.Press("q")
@@ -62,8 +62,8 @@ func TestMovesOfAnEarlierTaskAreSavedWithItsHeader(t *testing.T) {
 	s := openLesson(t, 80, 24, withTask)
 	s.Press("T", "X", "q", "b")
 	file := s.savedFile()
-	if got, want := grade.ParseHeader(readFile(t, file)), (grade.Header{Task: walkOf(s.M).Lesson.TaskID(0)}); got != want || s.M.LosesWork() {
-		t.Errorf("the header is %+v, want %+v; LosesWork is %v", got, want, s.M.LosesWork())
+	if got, want := grade.ParseHeader(readFile(t, file)), (grade.Header{Task: walkOf(s.M).Lesson.TaskID(0)}); got != want || s.M.Work.WouldBeLost(s.M) {
+		t.Errorf("the header is %+v, want %+v; LosesWork is %v", got, want, s.M.Work.WouldBeLost(s.M))
 	}
 }
 

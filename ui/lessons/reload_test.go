@@ -60,7 +60,7 @@ func TestALinkIntoAFinishedLessonHasTheAnswersUpToItsStep(t *testing.T) {
 func TestLeavingAsksAfterCommandsBeyondTheGoalOfATask(t *testing.T) {
 	p := openAtHome(t, 100, 30)
 	p.Enter("walk election step 15", "campaign 2", "settle", "campaign 3", "settle")
-	if p.Shows("Solved in"); p.M.LosesWork() {
+	if p.Shows("Solved in"); p.M.Work.WouldBeLost(p.M) {
 		t.Error("the solution of a task of the course counts as unsaved work")
 	}
 	p.Enter("campaign 2")

@@ -229,7 +229,7 @@ func isPresenter(m *screen.Model) bool {
 }
 
 // risksMoves reports whether the reader would miss their moves.
-func risksMoves(m *screen.Model) bool { return m.HasUnsavedMoves() && !isPresenter(m) }
+func risksMoves(m *screen.Model) bool { return m.Work.HasUnsavedMoves(m) && !isPresenter(m) }
 
 // askBeforeLoss asks before an action that ends the attempt at a task.
 func askBeforeLoss(m *screen.Model, leave screen.Action) {
@@ -243,15 +243,15 @@ func openOrAsk(m *screen.Model, w Walk) {
 		m.Open(Show(w))
 	}
 	replace := func(m *screen.Model) {
-		m.DiscardWork()
+		m.Work.MarkAllSaved(m)
 		open(m)
 	}
 	switch {
-	case !m.Mode().Traits().Resumes || !m.LosesWork():
+	case !m.Mode().Traits().Resumes || !m.Work.WouldBeLost(m):
 		open(m)
 	case isPresenter(m):
 		replace(m)
-	case m.HasUnsavedMoves():
+	case m.Work.HasUnsavedMoves(m):
 		askBeforeLoss(m, replace)
 	default:
 		m.AskToLeave(m.T("leave without saving?"), m.T("leave: your commands are lost"), replace)

@@ -43,7 +43,7 @@ func isSettled(m *Model) bool {
 func visit(m *Model, to *placeID, fragment string) bool {
 	target, unsaved := m, false
 	for ; target != nil && (to == nil || target.number != to.screen); target = target.Below {
-		unsaved = unsaved || target.LosesWork()
+		unsaved = unsaved || target.Work.WouldBeLost(target)
 	}
 	switch {
 	case target == nil && fragment != "":

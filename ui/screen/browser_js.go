@@ -23,7 +23,7 @@ import (
 // yield, and timers wait after each frame.
 
 const (
-	inPage         = true
+	InPage         = true
 	clipboardLimit = time.Hour // the browser may ask the user
 )
 
@@ -50,7 +50,8 @@ func yield() {
 	}
 }
 
-func chooseFiles(*Model) { jsPage.Call("show", "choose") }
+// ChooseFiles asks the user for files to open.
+func ChooseFiles(*Model) { jsPage.Call("show", "choose") }
 
 func lacksClipboardProgram() bool { return false }
 
@@ -157,7 +158,7 @@ func (p *webPage) View() string {
 	defer p.planRest(time.Now())
 	f := m.Frame()
 	if p.hasAddress {
-		jsPage.Call("draw", m.drawFrame(f).Render(m.palette), m.anyWork(), m.display().Look(m.appearance.Theme).Paper)
+		jsPage.Call("draw", m.drawFrame(f).Render(m.palette), m.Work.anyWouldBeLost(m), m.display().Look(m.appearance.Theme).Paper)
 	}
 	if s := spokenOf(m, f); s != p.spoken {
 		jsPage.Call("speak", map[string]any{"lesson": s.lesson, "status": s.status, "dialog": s.dialog, "choice": s.choice})

@@ -14,6 +14,7 @@ var InPage = false
 
 func yield() {}
 
+// ChooseFiles asks the user for files to open.
 func ChooseFiles(m *Model) { m.OpenPrompt("open ") }
 
 // clipboardLimit is how long the screen waits for the system's clipboard. On most systems, another program

@@ -54,7 +54,7 @@ func TestPastedLinesRunOneAfterAnother(t *testing.T) {
 		if got := strings.Join(s.M.Viewer.State().Commands, ", "); !strings.HasSuffix(got, "tick 1, tick 2, tick 3") {
 			t.Errorf("the commands are %s", got)
 		}
-		if !s.M.unsaved {
+		if !s.M.Work.unsaved {
 			t.Error("the program would quit without a question")
 		}
 	}

@@ -172,11 +172,11 @@ func TestTheScreenSaysWhatADataDirectoryKeeps(t *testing.T) {
 	o := Options{Role: localUser{}, DataDir: "data"}
 	s := openOptions(t, o)
 	for _, line := range []string{"cluster seed=2", "crash 1", "fork"} {
-		if s.Do("branch main", "goto newest", "step 3", "back"); s.M.HasWork() {
+		if s.Do("branch main", "goto newest", "step 3", "back"); s.M.Work.Exists(s.M) {
 			t.Error("the first branch counts as unsaved")
 		}
 		s.Do(line)
-		if s.offersToRead("data does not keep this branch"); !s.M.HasWork() {
+		if s.offersToRead("data does not keep this branch"); !s.M.Work.Exists(s.M) {
 			t.Errorf("after %s, the program would end without a question", line)
 		}
 	}

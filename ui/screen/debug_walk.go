@@ -22,6 +22,7 @@ func walkKeys() []Binding {
 	return rows
 }
 
+// WhyNoLines returns why no walk is possible, "" if one is.
 func WhyNoLines(m *Model) string {
 	return Unless(m.Viewer.RecordsLines(), m.T("these nodes do not record their lines"))
 }

@@ -6,22 +6,26 @@
 // files, it reads from the cluster.Lab.
 //
 // A [Model] is one screen, and [Screens] is the stack of them that a user has open. A covered screen stays unchanged until
-// the user returns to it. Screens keeps the keys that arrive before a screen has its cluster (keys_early.go).
+// the user returns to it. Screens keeps the keys that arrive before a screen has its cluster.
 //
 // Two values decide how a screen behaves:
 //
 //   - Its [Mode] says what it shows: a lab, a live cluster, a recording, a lesson.
 //   - Its [Role] says who looks at it: somebody alone, a presenter, a guest.
 //
-// The packages lessons, class and pictures add modes and roles. They see no field of a Model. They ask it:
+// A lower part never names a higher one:
 //
-//	to read         At, Past, Step, State, Status, Busy
-//	to run lines    Run for the user, Begin for the mode itself
-//	to say          ShowNote, ShowError, Refuse, ClearStatus
-//	to play         Pause, PlayRecorded
-//	to point        ShowPage, PinNode, SelectActingNode, SelectNodeOf
-//	to offer        Supply, OpenMenu, OpenText, and Open for another screen
-//	to follow       Scene, Mirror
+//	viewer, status, lookup  ←  screen  ←  ui/tools/*  ←  cmd/raftviz
+//
+// A [Tool] is a feature with its own state, such as the debugger or the help. The screen imports none, and gets them from
+// Options.Tools. The packages lessons, class and pictures add modes and roles. All of them use a Model:
+//
+//	to read         Viewer, Busy
+//	to run lines    Run for the user, Begin for themselves
+//	to say          Status
+//	to play         Pause, Player
+//	to point        Viewer
+//	to offer        Keys, OpenMenu, OpenText, and Open for another screen
 //
 // Only an update of the screen may call these methods. Work in the background begins with Async, and returns a func()
 // that continues in an update.
@@ -32,12 +36,12 @@
 //
 // Add its ID to package keyaction, and a row to the table in keys_table.go:
 //
-//	{id: keyaction.FiveTicks, key: "ctrl+t", does: "five ticks", more: "tick the selected node five times",
-//		line: "tick N 5", why: []Reason{whyNoChange, whyNotUp}},
+//	{ID: keyaction.FiveTicks, key: "ctrl+t", Does: "five ticks", more: "tick the selected node five times",
+//		Line: "tick N 5", why: []Reason{WhyNoChange, whyNotUp}},
 //
 // The help, the configuration and the menus of a touch screen come from that row. If only one mode has the action, leave
-// out line, let why say that the key does nothing elsewhere, and call Supply in the mode's Start. docs/dev/recipes.md has the
-// remaining steps.
+// out Line, let why say that the key does nothing elsewhere, and call Keys.Supply in the mode's Start. A tool calls Keys.Bind in
+// its Equip. docs/dev/recipes.md has the remaining steps.
 //
 // # A new mode
 //
@@ -46,7 +50,7 @@
 //	type gentle struct{ screen.Mode }
 //
 //	func (g gentle) Start(m *screen.Model, lines []string) {
-//		m.Supply(keyaction.Try, func(m *screen.Model) { m.Run("campaign 1") }, screen.WhyBusy)
+//		m.Keys.Supply(keyaction.Try, func(m *screen.Model) { m.Run("campaign 1") }, screen.WhyBusy)
 //		g.Mode.Start(m, lines)
 //	}
 //
@@ -56,6 +60,6 @@
 //
 //	m.Open(screen.Options{Mode: gentle{screen.Lab()}, Commands: []string{"cluster"}})
 //
-// If other code needs to know something about a mode, add a method to [Mode], with the default in mode_lab.go. Do not assert
+// If other code needs to know something about a mode, add a method to [Mode], with the default in labMode. Do not assert
 // the mode's type.
 package screen

@@ -140,7 +140,7 @@ func TestEveryKindOfEventIsShownEverywhere(t *testing.T) {
 				}
 				m.Viewer.SetFilter(f)
 				for m.Viewer.Found().Done(m.Viewer.Len()) < 100 {
-					m.searchMore()
+					m.filterWait.searchMore(m)
 				}
 				m.View()
 			}

@@ -83,7 +83,7 @@ func TestEachOrderOfTheCallsGetsATrueAnswer(t *testing.T) {
 				return slices.ContainsFunc(mistakes, func(m string) bool { return strings.HasPrefix(answer, m+rest) })
 			}
 			switch saved, _ := s.M.Saved(); {
-			case strings.Contains(answer, "correct"), s.M.ShowsHarm() != (harms != nil):
+			case strings.Contains(answer, "correct"), s.M.Finding.ShowsHarm(s.M) != (harms != nil):
 			case harms != nil && says(harms, "") && strings.Contains(saved, strings.Join(order, " ")) && endsInHarm(t, saved):
 				return
 			case harms == nil && says(breaches, "No harm was found in 100 runs, but ") && strings.Contains(answer, "cannot make a race"):
@@ -146,7 +146,7 @@ func TestEachSentenceAppearsWhenThePictureShowsIt(t *testing.T) {
 	s.Press("M", "!")
 	var told []string
 	for s.M.Player.On() {
-		s.M.playSteps()
+		s.M.Player.playSteps(s.M)
 		note, v := s.M.Status.Current().Note, s.M.Viewer.View()
 		if len(told) > 0 && note == told[len(told)-1] {
 			continue

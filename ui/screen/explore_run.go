@@ -15,11 +15,18 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/code/nodecode"
+	"raftviz/ui/lang"
 	"raftviz/ui/screen/keyaction"
 	"raftviz/ui/screen/player"
 	"raftviz/ui/screen/status"
 	"raftviz/ui/screen/viewer"
 )
+
+// Finding plays the runs that searches find.
+type Finding struct {
+	// run is the last one, nil for none.
+	run *FoundRun
+}
 
 // FoundRun is a run that the command "explore" or "can" has found. A narrator tells its steps, in every mode.
 type FoundRun struct {
@@ -46,35 +53,35 @@ type toldAt struct {
 	text string
 }
 
-// playFinding plays the run that "explore" has just found, from its beginning.
-func (m *Model) playFinding(out Outcome) {
+// play plays the run that "explore" has just found, from its beginning.
+func (fi *Finding) play(m *Model, out Outcome) {
 	if found, _ := out.Output.(session.Explored); found.Story != nil {
-		m.PlayStory(found, nil)
+		fi.PlayStory(m, found, nil)
 		return
 	}
-	m.PlayRun(&FoundRun{
+	fi.PlayRun(m, &FoundRun{
 		Lab: out.Lab, End: m.Viewer.At(), skipsWait: true, Result: strings.TrimSpace(m.Say(out.Output)),
 		Opening: m.F("raftviz has found a problem, and plays its %s from the beginning.", m.Status.Steps(m.Viewer.At())),
 	})
 }
 
 // PlayRun goes to the beginning of a run, and plays it.
-func (m *Model) PlayRun(found *FoundRun) {
+func (fi *Finding) PlayRun(m *Model, found *FoundRun) {
 	m.Begin(fmt.Sprintf("goto %d", found.Begin), func(out Outcome) {
 		if out.Err != nil {
 			m.Fail(out, 0)
 			return
 		}
-		m.explored = found
-		m.startPlaying()
+		fi.run = found
+		m.Player.startPlaying(m)
 		m.Tell(m.Viewer.At())
-		m.scheduleSteps()
+		m.Player.scheduleSteps(m)
 	})
 }
 
-// ShowsFinding reports whether the shown step belongs to the last run that "explore" has found.
-func (m *Model) ShowsFinding() bool {
-	return m.explored != nil && m.Viewer.Lab() == m.explored.Lab && m.Viewer.At() <= m.explored.End
+// IsShown reports whether the shown step belongs to the last run that "explore" has found.
+func (fi *Finding) IsShown(m *Model) bool {
+	return fi.run != nil && m.Viewer.Lab() == fi.run.Lab && m.Viewer.At() <= fi.run.End
 }
 
 // tell shows the sentence for the shown step in the status row.
@@ -89,7 +96,7 @@ func (f *FoundRun) tell(m *Model) {
 		f.said, f.saidAt = text, m.Viewer.At()
 	}
 	if m.Viewer.At() == f.End {
-		text += m.afterRun()
+		text += m.Finding.afterRun(m)
 	}
 	m.Status.Explain(text)
 }
@@ -104,7 +111,7 @@ func (f *FoundRun) sentence(m *Model) string {
 	case m.Viewer.At() == f.End && f.story != nil:
 		return f.Result
 	case m.Viewer.At() == f.End:
-		return m.AsSentence(f.Result)
+		return AsSentence(m.Language, f.Result)
 	case m.Viewer.At() == f.Begin:
 		return f.Opening
 	case f.story != nil && m.Player.On():
@@ -127,11 +134,11 @@ func (f *FoundRun) toldSoFar(step int) string {
 }
 
 // AsSentence ends a text with a full stop, unless it ends with a question of raft.
-func (m *Model) AsSentence(text string) string {
+func AsSentence(in lang.Language, text string) string {
 	if strings.HasSuffix(text, "?") {
 		return text
 	}
-	return m.F("%s.", text)
+	return in.F("%s.", text)
 }
 
 // waitTicks is the number of ticks that the narrator plays of a cluster that does not recover. The others look the same.
@@ -215,31 +222,31 @@ func PlaceOfQuestion(m *Model) *LoopPlace {
 }
 
 // searchesProgram reports whether a key asks the question about the user's program. It then works in each view.
-func (m *Model) searchesProgram(b *Binding) bool {
+func (b *Binding) searchesProgram(m *Model) bool {
 	return b.ID == keyaction.WhatBreaks && m.Viewer.RunsProgram()
 }
 
 func whyNothingToSearch(m *Model) string { return Unless(m.Viewer.RunsProgram(), whyNoOwnLoop(m)) }
 
 // AfterMistake returns a text after a sentence that names the calls of a mistake, as the code pane has them.
-func (m *Model) AfterMistake(answer session.Explored, text string) string {
+func AfterMistake(in lang.Language, answer session.Explored, text string) string {
 	switch mistake := answer.Mistake; {
 	case mistake.Needed == view.NoStage:
 		return text
 	case mistake.Early == view.NoStage:
-		return m.F("The loop lacks %s. %s", nodecode.CallOf(mistake.Needed), text)
+		return in.F("The loop lacks %s. %s", nodecode.CallOf(mistake.Needed), text)
 	default:
-		return m.F("The loop calls %s before %s. %s", nodecode.CallOf(mistake.Early), nodecode.CallOf(mistake.Needed), text)
+		return in.F("The loop calls %s before %s. %s", nodecode.CallOf(mistake.Early), nodecode.CallOf(mistake.Needed), text)
 	}
 }
 
 // PlayStory plays the run that the search has found, and tells its story. from is nil unless the key has asked about a loop.
-func (m *Model) PlayStory(answer session.Explored, from *LoopPlace) {
+func (fi *Finding) PlayStory(m *Model, answer session.Explored, from *LoopPlace) {
 	run := &FoundRun{Lab: m.Viewer.Lab(), End: m.Viewer.At(), skipsWait: true, askedAt: from, ofProgram: answer.Title != ""}
 	all := say.Sayer(answer.Harm)
 	if answer.Story != nil { // a broken rule has none, so the narrator tells its steps
 		sentences := answer.Story.Sentences
-		all, run.Begin = sentences[0], m.beforeCommandOf(sentences[0].From)
+		all, run.Begin = sentences[0], beforeCommandOf(&m.Viewer, sentences[0].From)
 		for i, sentence := range sentences {
 			run.story = append(run.story, toldAt{sentence.Step, status.OneLine(m.Say(sentence))})
 			if i > 0 {
@@ -247,7 +254,7 @@ func (m *Model) PlayStory(answer session.Explored, from *LoopPlace) {
 			}
 		}
 	}
-	run.Opening, run.Result = m.opening(answer, from), m.AfterMistake(answer, status.OneLine(m.Say(all)))
+	run.Opening, run.Result = m.opening(answer, from), AfterMistake(m.Language, answer, status.OneLine(m.Say(all)))
 	if from != nil {
 		from.found = m.Viewer.State().Branch.Name
 		for p := range frame.Panes {
@@ -255,7 +262,7 @@ func (m *Model) PlayStory(answer session.Explored, from *LoopPlace) {
 		}
 		m.Viewer.ShowPage(frame.ClusterPage, false)
 	}
-	m.PlayRun(run)
+	fi.PlayRun(m, run)
 }
 
 // opening returns the sentences before a story. They say if the run has another cluster than the user.
@@ -264,23 +271,23 @@ func (m *Model) opening(answer session.Explored, from *LoopPlace) string {
 	case answer.Title != "":
 		return m.F("Found: %s. raftviz plays the run.", answer.Title)
 	case from != nil && from.nodes != nodes:
-		return m.AfterMistake(answer, m.Plural(nodes, "This does harm in a cluster of only 1 node:", "This does harm in a cluster of %d nodes:"))
+		return AfterMistake(m.Language, answer, m.Plural(nodes, "This does harm in a cluster of only 1 node:", "This does harm in a cluster of %d nodes:"))
 	}
-	return m.AfterMistake(answer, m.T("Watch what this can lead to:"))
+	return AfterMistake(m.Language, answer, m.T("Watch what this can lead to:"))
 }
 
 // beforeCommandOf returns the step before the command that has made a step.
-func (m *Model) beforeCommandOf(step int) int {
-	step = min(step, m.Viewer.At()) // the replay of a program can be shorter than its run
-	for command := m.Viewer.Step(step).Command; step > m.Viewer.Oldest() && m.Viewer.Step(step).Command == command; {
+func beforeCommandOf(v *viewer.Viewer, step int) int {
+	step = min(step, v.At()) // the replay of a program can be shorter than its run
+	for command := v.Step(step).Command; step > v.Oldest() && v.Step(step).Command == command; {
 		step--
 	}
 	return step
 }
 
 // ShowsHarm reports whether the screen shows the branch with which the question was answered.
-func (m *Model) ShowsHarm() bool {
-	return m.explored != nil && m.explored.askedAt != nil && m.Viewer.State().Branch.Name == m.explored.askedAt.found
+func (fi *Finding) ShowsHarm(m *Model) bool {
+	return fi.run != nil && fi.run.askedAt != nil && m.Viewer.State().Branch.Name == fi.run.askedAt.found
 }
 
 // returnToLoop goes back to where the user has asked. It deletes the branch of the answer, unless they have worked on it.
@@ -289,7 +296,7 @@ func returnToLoop(m *Model) {
 	if m.Status.Refuse(WhyBusy(m)) {
 		return
 	}
-	run, found := m.explored, m.Viewer.State().Branch.Name
+	run, found := m.Finding.run, m.Viewer.State().Branch.Name
 	lines := []string{"branch " + run.askedAt.branch}
 	hasChild := slices.ContainsFunc(m.Viewer.State().Branches, func(b session.Branch) bool { return b.Parent == found })
 	isUnchanged := m.Viewer.Lab() == run.Lab && m.Viewer.Newest() == run.End
@@ -297,18 +304,18 @@ func returnToLoop(m *Model) {
 		lines = append(lines, "delete-branch "+found)
 	}
 	m.Pause()
-	m.explored = nil
+	m.Finding.run = nil
 	m.WaitLonger()
 	m.RunThrough(lines, func() {
 		m.Viewer.Restore(run.askedAt.selection)
 		m.Status.ShowNote(run.Result)
-		m.MakeRoomForLoop() // the screen can have become smaller
+		m.Editor.MakeRoom(m) // the screen can have become smaller
 	})
 }
 
 // afterRun says what the user can do at the end of a run that was found.
-func (m *Model) afterRun() string {
-	if m.ShowsHarm() {
+func (fi *Finding) afterRun(m *Model) string {
+	if fi.ShowsHarm(m) {
 		return "" // the bottom line has the key, and the harm needs the rows
 	}
 	return " " + m.F("This is the end: %s and then %s play it from the start.", m.Keys.Of(keyaction.FirstStep), m.Keys.Of(keyaction.Play))

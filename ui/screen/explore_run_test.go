@@ -11,7 +11,7 @@ import (
 // playToTheEnd lets the player show one step after the other, and returns what the status row has said.
 func playToTheEnd(m *Model) (notes string, frames int) {
 	for notes = m.Status.Current().Note; m.Player.On(); frames++ {
-		m.playSteps()
+		m.Player.playSteps(m)
 		notes += "\n" + m.Status.Current().Note
 	}
 	return notes, frames
@@ -55,12 +55,12 @@ func TestTheRunOfAProgramReachesItsHarmWithinTwentySeconds(t *testing.T) {
 	m := open(t, 80, 24, "cluster", "run 60").M
 	long := strings.Repeat("word ", 60)
 	story := []toldAt{{101, "first " + long}, {102, "second " + long}, {m.Viewer.At(), "harm"}}
-	m.PlayRun(&FoundRun{Lab: m.Viewer.Lab(), End: m.Viewer.At(), ofProgram: true, Opening: long, story: story, Result: "harm"})
+	m.Finding.PlayRun(m, &FoundRun{Lab: m.Viewer.Lab(), End: m.Viewer.At(), ofProgram: true, Opening: long, story: story, Result: "harm"})
 	var took time.Duration
 	var notes string
 	for m.Player.On() {
-		took += m.untilNextStep()
-		m.playSteps()
+		took += m.Player.untilNextStep(m)
+		m.Player.playSteps(m)
 		notes += m.Status.Current().Note
 	}
 	if took > 20*time.Second || m.Viewer.Past() || !strings.Contains(notes, "first") || !strings.Contains(notes, "second") {

@@ -165,7 +165,7 @@ func (h Headless) runLines(s *script.Script, options func(remaining []command.Li
 // showOutcome shows a line of a script as if the user had typed it.
 func (h Headless) showOutcome(result cmdrunner.Outcome) Outcome {
 	out := h.applyOutcome(result)
-	h.follow(out)
+	out.follow(h.Model)
 	h.Status.SetEcho(out.Text)
 	h.Report(out, 0)
 	return out

@@ -23,7 +23,7 @@ func TestAnExampleShowsEachCaptionLongEnough(t *testing.T) {
 				}
 				p.PlayNext()
 			}
-			if d := p.M.untilNextStep(); d < time.Second {
+			if d := p.M.Player.untilNextStep(p.M); d < time.Second {
 				t.Errorf("%q stays for %v", caption, d)
 			}
 		}

@@ -355,11 +355,11 @@ func TestTheStorySurvivesOtherCommands(t *testing.T) {
 
 func TestTicksWithoutConsequencesPlayFast(t *testing.T) {
 	s := open(t, 80, 24, "cluster seed=1", "settle", "tick 1")
-	if d := s.M.untilNextStep(); d != player.Frame {
+	if d := s.M.Player.untilNextStep(s.M); d != player.Frame {
 		t.Errorf("after a tick, the next step comes after %v", d)
 	}
 	s.Do("campaign 1")
-	if d := s.M.untilNextStep(); d != time.Second/time.Duration(player.Normal) {
+	if d := s.M.Player.untilNextStep(s.M); d != time.Second/time.Duration(player.Normal) {
 		t.Errorf("after a campaign, the next step comes after %v", d)
 	}
 }

@@ -18,8 +18,8 @@ const roomyLine = 96
 
 // hints returns the hints for the bottom line: the first useful keys, and those that are always at its end. All keys that
 // name a node or a message name the same one, except the key that restarts.
-func (m *Model) hints() (keys, end []frame.Hint) {
-	useful, end := m.UsefulKeys()
+func (km *Keymap) hints(m *Model) (keys, end []frame.Hint) {
+	useful, end := km.UsefulKeys(m)
 	target := ""
 	for _, h := range useful {
 		isFree := h.Target == "" || h.Action == keyaction.Restart.Name()
@@ -35,25 +35,25 @@ func (m *Model) hints() (keys, end []frame.Hint) {
 
 // UsefulKeys returns the keys for the current state, the most useful first, and those that are always at the end of the
 // bottom line.
-func (m *Model) UsefulKeys() (keys, end []frame.Hint) {
-	ofLesson, taken := m.lessonHints()
+func (km *Keymap) UsefulKeys(m *Model) (keys, end []frame.Hint) {
+	ofLesson, taken := km.lessonHints(m)
 	keys, more := m.mode.FirstKeys(m, ofLesson)
-	keys, taken = m.withLoopKeys(keys, taken)
+	keys, taken = km.withLoopKeys(m, keys, taken)
 	if !more {
-		return keys, m.appendHints(nil, atEnd, taken)
+		return keys, km.appendHints(m, nil, atEnd, taken)
 	}
-	return m.withMainKeys(keys, taken)
+	return km.withMainKeys(m, keys, taken)
 }
 
 // withLoopKeys puts the keys of the loop before those of a mode, and adds them to the taken keys. Only the key that goes on in a lesson
 // stays before them.
-func (m *Model) withLoopKeys(ofMode []frame.Hint, taken []string) (keys []frame.Hint, allTaken []string) {
-	ofLoop := m.loopHints()
+func (km *Keymap) withLoopKeys(m *Model, ofMode []frame.Hint, taken []string) (keys []frame.Hint, allTaken []string) {
+	ofLoop := m.Editor.hints(m)
 	if len(ofLoop) == 0 {
 		return ofMode, taken
 	}
 	for _, h := range ofLoop {
-		taken = append(taken, m.Keys.Named(h.Action).keys...)
+		taken = append(taken, km.Named(h.Action).keys...)
 	}
 	ofMode = slices.DeleteFunc(ofMode, func(h frame.Hint) bool { return h.Action == keyaction.ChangeLoop.Name() })
 	goesOn := slices.IndexFunc(ofMode, func(h frame.Hint) bool { return h.Action == keyaction.LessonNext.Name() })
@@ -64,12 +64,12 @@ func (labMode) FirstKeys(*Model, []frame.Hint) (keys []frame.Hint, more bool) { 
 
 // lessonHints returns the hints of the lesson's keys that can do something now. taken has all these keys, also those
 // without a hint.
-func (m *Model) lessonHints() (hints []frame.Hint, taken []string) {
+func (km *Keymap) lessonHints(m *Model) (hints []frame.Hint, taken []string) {
 	if !m.HasLesson() {
 		return nil, nil
 	}
-	for i := range m.Keys.keys {
-		b := &m.Keys.keys[i]
+	for i := range km.keys {
+		b := &km.keys[i]
 		if b.Place != OnLesson || b.WhyNot(m) != "" {
 			continue
 		}
@@ -83,10 +83,10 @@ func (m *Model) lessonHints() (hints []frame.Hint, taken []string) {
 
 // Hints returns the hints for those of the actions that the mode allows, and whose keys do something now. raft can still refuse
 // a request.
-func (m *Model) Hints(actions ...keyaction.ID) (hints []frame.Hint) {
+func (km *Keymap) Hints(m *Model, actions ...keyaction.ID) (hints []frame.Hint) {
 	for _, action := range actions {
-		b := m.Keys.Row(action)
-		if len(b.keys) > 0 && isUseful(m, b) && b.WhyNot(m) == "" && m.Allows(action.Name()) {
+		b := km.Row(action)
+		if len(b.keys) > 0 && isUseful(m, b) && b.WhyNot(m) == "" && km.Allows(m, action.Name()) {
 			hints = append(hints, b.hintNow(m))
 		}
 	}
@@ -103,37 +103,37 @@ func isUseful(m *Model, b *Binding) bool {
 }
 
 // Allows reports whether the mode allows the action with this name. A menu is allowed if any of its commands is.
-func (m *Model) Allows(action string) bool {
+func (km *Keymap) Allows(m *Model, action string) bool {
 	isAllowed := func(it Item) bool { return !it.IsHeading && m.mode.WhyForbidden(m, it.Line) == "" }
-	switch b := m.Keys.Named(action); {
+	switch b := km.Named(action); {
 	case b.items != nil:
 		return slices.ContainsFunc(b.items(m), isAllowed)
 	case b.ID == keyaction.WhatBreaks: // a task allows the search together with the command "loop"
-		return m.Allows(keyaction.ChangeLoop.Name())
+		return km.Allows(m, keyaction.ChangeLoop.Name())
 	default:
 		return isAllowed(Item{Line: b.Line})
 	}
 }
 
 // withMainKeys returns the useful keys of the main screen after those of a mode, without the keys that it has taken.
-func (m *Model) withMainKeys(keys []frame.Hint, taken []string) (all, end []frame.Hint) {
+func (km *Keymap) withMainKeys(m *Model, keys []frame.Hint, taken []string) (all, end []frame.Hint) {
 	keys = slices.Grow(keys, 24)
 	if m.Viewer.Pane() == frame.ReportPane && m.Viewer.HasSelected() {
-		b := m.Keys.Row(keyaction.Inspect)
-		keys, taken = append(keys, frame.Hint{Key: m.Keys.Charset.Keys(b.Label), Does: m.reportHint(), Action: b.ID.Name()}), append(taken, b.FirstKey()...)
+		b := km.Row(keyaction.Inspect)
+		keys, taken = append(keys, frame.Hint{Key: km.Charset.Keys(b.Label), Does: m.reportHint(), Action: b.ID.Name()}), append(taken, b.FirstKey()...)
 	}
 	for r := urgent; r < atEnd; r++ {
-		keys = m.appendHints(keys, r, taken)
+		keys = km.appendHints(m, keys, r, taken)
 	}
 	n := len(keys)
-	keys = m.appendHints(keys, atEnd, taken)
+	keys = km.appendHints(m, keys, atEnd, taken)
 	return keys[:n:n], keys[n:]
 }
 
 // appendHints appends the hints of a rank. It leaves out the keys that the mode has taken.
-func (m *Model) appendHints(hints []frame.Hint, r rank, taken []string) []frame.Hint {
-	for i := range m.Keys.keys {
-		b, h := &m.Keys.keys[i], m.Keys.keys[i].hint
+func (km *Keymap) appendHints(m *Model, hints []frame.Hint, r rank, taken []string) []frame.Hint {
+	for i := range km.keys {
+		b, h := &km.keys[i], km.keys[i].hint
 		if b.Place != OnMain || b.rank(m) != r {
 			continue
 		}
@@ -149,7 +149,7 @@ func (m *Model) appendHints(hints []frame.Hint, r rank, taken []string) []frame.
 // isInBottomLine is offered, but keeps the keys for a put and for the members. Their dialogs name the next step if raft would refuse.
 func (b *Binding) isInBottomLine(m *Model) bool {
 	if b.ID == keyaction.Put || b.ID == keyaction.Members {
-		return b.WhyNot(m) == "" && m.WorksHere(b.Command)
+		return b.WhyNot(m) == "" && WorksHere(&m.Viewer, b.Command)
 	}
 	return b.Offered(m)
 }

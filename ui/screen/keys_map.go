@@ -57,7 +57,7 @@ func (km *Keymap) Restrict(id keyaction.ID, why Reason) {
 // Bind gives a row of the table the action of a tool. Its reasons stay.
 func (km *Keymap) Bind(id keyaction.ID, do Action) { km.Row(id).Do = do }
 
-// BindItems names the commands of the menu that an action opens: see Model.Allows.
+// BindItems names the commands of the menu that an action opens: see Allows.
 func (km *Keymap) BindItems(id keyaction.ID, items func(*Model) []Item) { km.Row(id).items = items }
 
 // Rows returns the whole table, in the order of the help. The caller must not change it.

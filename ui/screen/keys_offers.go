@@ -10,22 +10,24 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/pane/offer"
 	"raftviz/ui/screen/keyaction"
+	"raftviz/ui/screen/viewer"
 )
 
 // This file says why a key can do nothing, keeps the screen from offering it, and names the key that helps.
 
-// offersKey reports whether the screen may propose the key of an action now.
-func (m *Model) offersKey(id keyaction.ID) bool { return m.Keys.Row(id).Offered(m) }
+// offers reports whether the screen may propose the key of an action now.
+func (km *Keymap) offers(m *Model, id keyaction.ID) bool { return km.Row(id).Offered(m) }
 
+// Offered reports whether the screen may propose the key now.
 func (b *Binding) Offered(m *Model) bool {
-	return b.WhyNot(m) == "" && m.WorksHere(b.Command) && (b.offeredIf == nil || b.offeredIf(m))
+	return b.WhyNot(m) == "" && WorksHere(&m.Viewer, b.Command) && (b.offeredIf == nil || b.offeredIf(m))
 }
 
 func canPut(m *Model) bool { return !offer.Put(m.Viewer.View()).Exists() }
 func canCampaign(m *Model) bool {
 	return !offer.Campaign(m.Viewer.View(), m.Viewer.Selected()).Exists()
 }
-func canSnapshot(m *Model) bool { return !m.SnapshotObstacle(m.Viewer.Selected()).Exists() }
+func canSnapshot(m *Model) bool { return !SnapshotObstacle(&m.Viewer, m.Viewer.Selected()).Exists() }
 func canTickAll(m *Model) bool  { return m.Viewer.View().ClientNode() != 0 }
 func canUndo(m *Model) bool     { return m.Viewer.State().CanUndo }
 
@@ -58,8 +60,8 @@ func canDeliver(m *Model) bool {
 	})
 }
 
-// remedyAfter names the key that helps after raft has refused the request of a command, "" for none.
-func (m *Model) remedyAfter(out Outcome) string {
+// remedy names the key that helps after raft has refused the request of a command, "" for none.
+func (out Outcome) remedy(m *Model) string {
 	s := m.Viewer.Step(out.First)
 	v := &s.View
 	switch e := &s.Events[0]; {
@@ -119,13 +121,13 @@ func (m *Model) HowToGoOn(r offer.Remedy) string {
 		return m.F("%s runs the pending Readies", m.Keys.Of(keyaction.Settle))
 	case m.needsRestart():
 		return m.HowToRestart()
-	case m.needsHealing():
+	case needsHealing(&m.Viewer):
 		return m.F("%s and then h heals the network", m.Keys.Of(keyaction.Faults))
 	case m.Viewer.Playing() && r == offer.Elect:
 		return m.T("try again when a node leads")
 	case m.Viewer.Playing() || !canStep(m):
 		return ""
-	case r == offer.Elect && m.offersKey(keyaction.Campaign) && len(why.Candidates(m.Viewer.View())) == 0 && m.Viewer.Node().Role == view.Follower:
+	case r == offer.Elect && m.Keys.offers(m, keyaction.Campaign) && len(why.Candidates(m.Viewer.View())) == 0 && m.Viewer.Node().Role == view.Follower:
 		return m.F("%s starts an election", m.Keys.Of(keyaction.Campaign))
 	}
 	return m.F("%s runs the cluster", m.Keys.Of(keyaction.Play))
@@ -138,13 +140,14 @@ func (m *Model) needsRestart() bool {
 }
 
 // needsHealing reports whether the network separates each node from a majority.
-func (m *Model) needsHealing() bool {
-	v := m.Viewer.View()
-	return v.ClientNode() != 0 && !hasMajority(v, func(from, to view.NodeID) bool { return from == to || v.Links.Between(from, to) == nil })
+func needsHealing(v *viewer.Viewer) bool {
+	now := v.View()
+	return now.ClientNode() != 0 && !hasMajority(now, func(from, to view.NodeID) bool { return from == to || now.Links.Between(from, to) == nil })
 }
 
+// HowToRestart names the keys that restart a node, "" if the mode forbids that.
 func (m *Model) HowToRestart() string {
-	if !m.Allows(keyaction.Restart.Name()) {
+	if !m.Keys.Allows(m, keyaction.Restart.Name()) {
 		return ""
 	}
 	id, isClear := NodeToRestart(&m.Viewer)
@@ -247,6 +250,7 @@ func whyNotUp(m *Model) string {
 // starting.
 func whyNotRunning(m *Model) string { return WhyStopped(m, m.Viewer.Selected()) }
 
+// WhyStopped is whyNotRunning for any node.
 func WhyStopped(m *Model, id view.NodeID) string {
 	n := m.Viewer.View().Node(id)
 	if why := whyNoNode(m, id); why != "" || n.Up || n.Starting() {
@@ -255,7 +259,7 @@ func WhyStopped(m *Model, id view.NodeID) string {
 	if n.Removed {
 		return m.F("%v was removed", id)
 	}
-	if !m.Allows(keyaction.Restart.Name()) {
+	if !m.Keys.Allows(m, keyaction.Restart.Name()) {
 		return m.F("%v is down", id)
 	}
 	return m.F("%v is down; %s restarts it", id, m.Keys.Of(keyaction.Restart))
@@ -273,6 +277,7 @@ func whyNoRestart(m *Model) string {
 // whyNoReady returns why the selected node has no Ready to process, "" if it has one.
 func whyNoReady(m *Model) string { return WhyNoReadyOn(m, m.Viewer.Selected()) }
 
+// WhyNoReadyOn is whyNoReady for any node.
 func WhyNoReadyOn(m *Model, id view.NodeID) string {
 	if n := m.Viewer.View().Node(id); n != nil && n.Threads != nil && (n.BusyLane() != view.NoLane || n.HasResponses()) {
 		return ""
@@ -286,6 +291,7 @@ func WhyNoReadyOn(m *Model, id view.NodeID) string {
 	return ""
 }
 
+// WhyNoMessage returns why no message is selected, "" if one is.
 func WhyNoMessage(m *Model) string {
 	return Unless(selectedMessage(&m.Viewer) != 0, m.T("no message is in flight"))
 }
@@ -320,26 +326,26 @@ func whyNoViolation(m *Model) string {
 
 // WorksHere reports false if the command of a key or of a menu does not work with the user's program. Of a line that is not
 // complete, only the name counts.
-func (m *Model) WorksHere(line command.Line) bool {
-	if !m.Viewer.RunsProgram() || line.Spec == nil {
+func WorksHere(v *viewer.Viewer, line command.Line) bool {
+	if !v.RunsProgram() || line.Spec == nil {
 		return true
 	}
 	c, err := line.Command()
 	if err != nil {
 		c = command.Command{Spec: line.Spec}
 	}
-	return c.CheckProgram() == nil || m.Viewer.RunsExample() && c.Spec.Does(command.TakesSnapshot)
+	return c.CheckProgram() == nil || v.RunsExample() && c.Spec.Does(command.TakesSnapshot)
 }
 
 // SnapshotObstacle returns the obstacle for a snapshot on a node.
-func (m *Model) SnapshotObstacle(id view.NodeID) offer.Obstacle {
-	if !m.Viewer.RunsExample() {
-		return offer.Snapshot(m.Viewer.View(), id)
+func SnapshotObstacle(v *viewer.Viewer, id view.NodeID) offer.Obstacle {
+	if !v.RunsExample() {
+		return offer.Snapshot(v.View(), id)
 	}
-	if o := offer.Node(m.Viewer.View(), id); o.Exists() {
+	if o := offer.Node(v.View(), id); o.Exists() {
 		return o
 	}
-	return offer.Put(m.Viewer.View())
+	return offer.Put(v.View())
 }
 
 // IsAvailable reports whether the user can use a binding in this session.

@@ -87,7 +87,7 @@ func keyTable() []Binding {
 			{ID: keyaction.Restart, key: "R", Does: "restart", more: "restart the node from its disk", Line: "restart N",
 				why: []Reason{WhyNoChange, whyNoRestart}, hint: hint{rank: urgent, when: isMemberDown}, Taps: Taps{OfNode: 2}},
 			{ID: keyaction.ChangeLoop, key: "M", Does: "change the loop", more: "move the calls of the Ready loop, or switch them off", Line: "loop all …",
-				Do: func(m *Model) { m.Viewer.ShowTicks(false); m.ShowLoop() }, why: []Reason{WhyNoChange, whyNoOwnLoop}, offeredIf: canChangeLoop, Taps: Taps{OfCluster: 6}},
+				Do: func(m *Model) { m.Viewer.ShowTicks(false); m.Editor.Show(m) }, why: []Reason{WhyNoChange, whyNoOwnLoop}, offeredIf: canChangeLoop, Taps: Taps{OfCluster: 6}},
 		}),
 		group("views", viewKeys()),
 		group("views", []Binding{
@@ -209,7 +209,7 @@ func unsupplied(why say.Word) Reason { return func(m *Model) string { return m.S
 // whyNoPresenter also names the key for members, because people take "a" for "add".
 func whyNoPresenter(m *Model) string {
 	why := m.T("this key is for students in a class")
-	if members := m.Keys.Row(keyaction.Members); members.isInBottomLine(m) && m.Allows(keyaction.Members.Name()) {
+	if members := m.Keys.Row(keyaction.Members); members.isInBottomLine(m) && m.Keys.Allows(m, keyaction.Members.Name()) {
 		return m.Status.Join(why, m.F("%s adds a node", m.Keys.Of(keyaction.Members)))
 	}
 	return m.Status.Join(why, m.F("%s shows the keys", m.Keys.Of(keyaction.Help)))

@@ -39,7 +39,7 @@ func (m *Model) isIdle() bool {
 
 // runWaiting runs the waiting lines, until one of them continues in the background. A line also runs after an error, as it
 // would if the user had typed it later. The status row then has that error after the last line.
-func (m *Model) runWaiting() {
+func (ta *typedAhead) runWaiting(m *Model) {
 	ahead := &m.ahead
 	for m.isIdle() && len(ahead.waiting) > 0 {
 		if !ahead.missed.Error && (m.Status.Current().Error || m.Status.Current().Paused) {
@@ -58,11 +58,11 @@ func (m *Model) runWaiting() {
 }
 
 // waitingNote says how many lines wait, "" if there are none.
-func (m *Model) waitingNote() string {
-	if len(m.ahead.waiting) == 0 {
+func (ta *typedAhead) waitingNote(m *Model) string {
+	if len(ta.waiting) == 0 {
 		return ""
 	}
-	return m.Plural(len(m.ahead.waiting), "1 line waits", "%d lines wait")
+	return m.Plural(len(ta.waiting), "1 line waits", "%d lines wait")
 }
 
 // commandPrompt returns the prompt for commands if it is open, else nil.
@@ -86,12 +86,12 @@ func (m *Model) keepPrompt(p *PromptLine, msg tea.Msg) {
 }
 
 // takeTyped takes over what the user has typed on the screen that was visible before this one.
-func (m *Model) takeTyped(before *Model) {
+func (ta *typedAhead) takeTyped(m *Model, before *Model) {
 	m.ahead, before.ahead = before.ahead, typedAhead{}
 	if p := before.commandPrompt(); p != nil {
 		before.Overlay = p.covers
 		text := p.Input.Value()
-		m.ahead.waiting = append(m.ahead.waiting, func(m *Model) { m.OpenPrompt(text) })
+		ta.waiting = append(ta.waiting, func(m *Model) { m.OpenPrompt(text) })
 	}
 }
 

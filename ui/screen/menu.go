@@ -123,6 +123,7 @@ func (me *Menu) Selected(items []Item) int {
 	return at
 }
 
+// Press handles a key.
 func (me *Menu) Press(m *Model, k tea.KeyMsg) {
 	items := me.shownItems(m)
 	me.At, me.Refused = me.Selected(items), ""
@@ -155,7 +156,7 @@ func (me *Menu) Press(m *Model, k tea.KeyMsg) {
 	case keyaction.MenuPreviousNode:
 		me.moveSideways(m, items[me.At], -1)
 	default:
-		me.Refused = m.askForLatin(k)
+		me.Refused = m.Keys.askForLatin(m, k)
 		me.otherKey(m, k)
 	}
 }
@@ -261,6 +262,7 @@ func (me *Menu) Scroll(m *Model, by int) {
 	}
 }
 
+// Show adds the menu to a frame.
 func (me *Menu) Show(m *Model, f *frame.Frame) {
 	items := me.shownItems(m)
 	at := me.Selected(items)
@@ -322,7 +324,7 @@ func (m *Model) CanRunFirst(o offer.Obstacle) bool {
 		return false
 	}
 	isAllowed := m.mode.WhyForbidden(m, untilLeaderIsReady(m)) == "" && m.mode.WhyForbidden(m, finishTick) == ""
-	return isAllowed && canStep(m) && !m.needsRestart() && !m.needsHealing()
+	return isAllowed && canStep(m) && !m.needsRestart() && !needsHealing(&m.Viewer)
 }
 
 // RunFirst runs the cluster until a leader is ready, and then makes a request. The selected node and the size of the steps stay.

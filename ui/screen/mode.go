@@ -140,7 +140,7 @@ func (m *Model) Mode() Mode { return m.mode }
 // SwitchTo replaces the mode of a screen that has started. The cluster and the supplied keys stay.
 func (m *Model) SwitchTo(mode Mode) {
 	m.mode = mode
-	m.resetEditor()
+	m.Editor.reset(m)
 }
 
 // when returns the action if the condition holds, else nil.

@@ -87,18 +87,18 @@ func (l *liveMode) Describe(m *Model, out Outcome, s *frame.Status) {
 // Tell says what happens at the shown step while the cluster is paused.
 func (l *liveMode) Tell(m *Model, _ int) {
 	if !m.narrates() {
-		if c := m.caption(subject.Voice{}); c.Topic == subject.Ready || c.Topic == subject.Tick && m.Viewer.Past() {
-			m.showCaption(c, "")
+		if c := m.captions.caption(m, subject.Voice{}); c.Topic == subject.Ready || c.Topic == subject.Tick && m.Viewer.Past() {
+			m.captions.show(m, c, "")
 		} else {
 			m.Status.DropExplanation()
 		}
 		return
 	}
-	c, keys := m.caption(subject.Voice{Narrates: true, Story: m.Say(story.Live(m.Viewer.Step, m.Viewer.Summary(), m.Viewer.At()))}), ""
+	c, keys := m.captions.caption(m, subject.Voice{Narrates: true, Story: m.Say(story.Live(m.Viewer.Step, m.Viewer.Summary(), m.Viewer.At()))}), ""
 	if c.Topic != subject.Nothing && c.Topic != subject.Idle && c.Topic != subject.Tick && !m.Viewer.Past() {
 		keys = l.hints.once(m.Viewer.At(), m.F("Press %s for the next Ready, %s for one step, or %s to resume.", m.Keys.Of(keyaction.NextReady), m.Keys.Of(keyaction.Step), m.Keys.Of(keyaction.Play)))
 	}
-	m.showCaption(c, keys)
+	m.captions.show(m, c, keys)
 }
 
 // poll reads the state of the live cluster when the next frame is due.

@@ -25,6 +25,7 @@ import (
 	"raftviz/ui/screen/examples"
 	"raftviz/ui/screen/keyaction"
 	"raftviz/ui/screen/player"
+	"raftviz/ui/screen/viewer"
 )
 
 // narrator is the mode of each lab outside a lesson. It says what happens in the cluster.
@@ -69,9 +70,9 @@ func (n *narrator) Start(m *Model, lines []string) {
 	switch {
 	case n.example == nil && len(lines) == 1 && lines[0] != "": // a new cluster
 		m.Begin(lines[0], func(out Outcome) {
-			m.MarkAllSaved()
+			m.Work.MarkAllSaved(m)
 			m.Report(out, 0)
-			if !m.hasResult(out) && m.Home == nil {
+			if !out.hasResult(m) && m.Home == nil {
 				n.Welcome(m)
 			}
 		})
@@ -95,15 +96,15 @@ func (n *narrator) run(m *Model, lines []script.Line) {
 			m.Viewer.SetView(e.View)
 			n.paused = n.paused || e.GoesByTicks()
 			m.Viewer.ShowTicks(e.GoesByTicks())
-			m.MarkAllSaved()
+			m.Work.MarkAllSaved(m)
 			if n.paused {
 				m.Status.Clear()
 			} else {
 				m.Viewer.MoveFrame(m.Viewer.Situation().BeforePlaying())
-				m.startPlaying()
+				m.Player.startPlaying(m)
 			}
 			n.Tell(m, m.Viewer.At())
-			m.scheduleSteps()
+			m.Player.scheduleSteps(m)
 		})
 		return
 	}
@@ -158,7 +159,7 @@ func (n *narrator) PlayNext(m *Model) {
 		return
 	}
 	for left := m.Player.Steps(); left > 0 && m.Player.On() && !m.Busy(); left-- {
-		m.PlayOn(1)
+		m.Player.PlayOn(m, 1)
 	}
 }
 
@@ -197,14 +198,14 @@ func isOfPlayer(line command.Line) bool {
 
 // narrates reports whether the status row tells the story of the cluster.
 func (m *Model) narrates() bool {
-	return m.ShowsFinding() || m.mode.Traits().Narrated || m.mode.Traits().RealTime && m.Viewer.State().Paused
+	return m.Finding.IsShown(m) || m.mode.Traits().Narrated || m.mode.Traits().RealTime && m.Viewer.State().Paused
 }
 
 // Tell shows in the status row what happens at the shown step, and what the user can do next. before is the step
 // that was shown before. If the cluster plays, tell pauses it at the end of each part of the story.
 func (m *Model) Tell(before int) {
-	if m.ShowsFinding() {
-		m.explored.tell(m)
+	if m.Finding.IsShown(m) {
+		m.Finding.run.tell(m)
 		return
 	}
 	m.mode.Tell(m, before)
@@ -229,7 +230,7 @@ func (n *narrator) Tell(m *Model, before int) {
 	}
 	own := m.Say(n.caption(m.Viewer.Lab(), m.Viewer.At()))
 	sentence, routine := n.sentence(m, now)
-	c, advice := m.caption(subject.Voice{Narrates: true, Story: sentence, News: n.news, Example: own}), ""
+	c, advice := m.captions.caption(m, subject.Voice{Narrates: true, Story: sentence, News: n.news, Example: own}), ""
 	switch c.Topic {
 	case subject.Tick:
 		advice = n.adviseAfterTick(m, now.Ended)
@@ -238,7 +239,7 @@ func (n *narrator) Tell(m *Model, before int) {
 			return
 		}
 	case subject.Idle:
-		if !m.Viewer.Situation().ShowsIdleHeartbeats(m.arrival()) || m.hasFault() {
+		if !m.Viewer.Situation().ShowsIdleHeartbeats(m.captions.arrival(m)) || hasFault(&m.Viewer) {
 			advice = n.whatNext(m, true)
 		}
 	case subject.Example, subject.Story:
@@ -248,7 +249,7 @@ func (n *narrator) Tell(m *Model, before int) {
 	if c.Topic == subject.Story && needsWordOnReady(m) && c.HasRoom(advice, m.Say(wordOnReady)) {
 		advice = subject.Sentences(n.hints.once(m.Viewer.At(), m.Say(wordOnReady)), advice)
 	}
-	m.showCaption(c, cmp.Or(adviseFirstRequest(m), advice))
+	m.captions.show(m, c, cmp.Or(adviseFirstRequest(m), advice))
 }
 
 // adviseAfterTick names the keys that help if ticks alone lead nowhere, and else returns "". ended is set if the line of the
@@ -258,9 +259,9 @@ func (n *narrator) adviseAfterTick(m *Model, ended bool) string {
 	case n.Traits().ByHand && m.Viewer.Situation().Tick.HasWholeElection():
 		return m.F("Press %s for its Readies.", m.Keys.Of(keyaction.PreviousReady))
 	case m.Viewer.Past():
-	case m.needsRestart() || m.needsHealing():
+	case m.needsRestart() || needsHealing(&m.Viewer):
 		return m.F("There is no majority: %s.", m.HowToGoOn(offer.Wait))
-	case ended && !m.hasFault():
+	case ended && !hasFault(&m.Viewer):
 		return n.proposals.once(m.Viewer.At(), adviseAfterOwnSnapshot(m))
 	}
 	return ""
@@ -310,6 +311,7 @@ func keyToGoOn(m *Model) string {
 	return m.F("Press %s for the next Ready.", m.Keys.Of(keyaction.NextReady))
 }
 
+// HowToStep names the keys that let a cluster go on.
 func HowToStep(m *Model) string {
 	return m.F("Press %s for the next Ready, %s for one step, or %s to play on.", m.Keys.Of(keyaction.NextReady), m.Keys.Of(keyaction.Step), m.Keys.Of(keyaction.Play))
 }
@@ -356,14 +358,14 @@ func showsRequest(m *Model) bool {
 // hasStepped reports whether the last command has gone by a step or by a Ready.
 func hasStepped(m *Model) bool {
 	line := m.Status.Command()
-	ranOneStep := m.Viewer.Situation().WentByStep(m.arrival()) && line.Spec.OnlyRunsSchedule()
+	ranOneStep := m.Viewer.Situation().WentByStep(m.captions.arrival(m)) && line.Spec.OnlyRunsSchedule()
 	return line.Text == m.nextStep(1) || line.GoesByReady() || ranOneStep
 }
 
 // hasFault reports whether a node waits for its restart, or a link for its repair.
-func (m *Model) hasFault() bool {
-	down, _ := NodeToRestart(&m.Viewer)
-	return down != 0 || faultrow.HasCut(m.Viewer.View())
+func hasFault(v *viewer.Viewer) bool {
+	down, _ := NodeToRestart(v)
+	return down != 0 || faultrow.HasCut(v.View())
 }
 
 // whatNext proposes what the user can do when nothing new happens by itself. routine is set if the user has read the
@@ -388,14 +390,14 @@ func (n *narrator) proposeExperiment(m *Model, routine bool) string {
 	switch {
 	case n.example == nil && hasRequest:
 		return afterFirstPut(m)
-	case hasRequest && m.offersKey(keyaction.Crash):
+	case hasRequest && m.Keys.offers(m, keyaction.Crash):
 		return m.F("Press %s and then %s to play it all again, %s to crash %v, or %s.",
 			m.Keys.Of(keyaction.FirstStep), m.Keys.Of(keyaction.Play), m.Keys.Of(keyaction.Crash), m.Viewer.Selected(), nameExperiment(m))
-	case m.hasHappened(moment.Configured) && m.offersKey(keyaction.Members):
+	case hasHappened(&m.Viewer, moment.Configured) && m.Keys.offers(m, keyaction.Members):
 		return m.F("Press %s to change the members, or %s.", m.Keys.Of(keyaction.Members), nameExperiment(m))
-	case !m.offersKey(keyaction.Put) && m.Viewer.Situation().EndedIdle(m.arrival()):
+	case !m.Keys.offers(m, keyaction.Put) && m.Viewer.Situation().EndedIdle(m.captions.arrival(m)):
 		return ""
-	case !m.offersKey(keyaction.Put):
+	case !m.Keys.offers(m, keyaction.Put):
 		return HowToStep(m)
 	case m.Viewer.Selected() == m.Viewer.View().Leader() && !routine:
 		return m.F("Press %s to write a key, %s to crash the leader, or %s.", m.Keys.Of(keyaction.Put), m.Keys.Of(keyaction.Crash), nameExperiment(m))
@@ -408,31 +410,33 @@ func nameExperiment(m *Model) string {
 	switch {
 	case proposesSnapshot(m):
 		return m.F("%s and then %s for a snapshot", m.Keys.Of(keyaction.Faults), NeedSnapshotKey)
-	case m.offersKey(keyaction.Members) && !m.hasHappened(moment.Configured):
+	case m.Keys.offers(m, keyaction.Members) && !hasHappened(&m.Viewer, moment.Configured):
 		return m.F("%s to add a member", m.Keys.Of(keyaction.Members))
 	}
 	return m.F("%s for more examples", m.Keys.Of(keyaction.HomeScreen))
 }
 
-func proposesSnapshot(m *Model) bool { return !m.hasHappened(moment.Snapshotted) && offersSnapshot(m) }
+func proposesSnapshot(m *Model) bool {
+	return !hasHappened(&m.Viewer, moment.Snapshotted) && offersSnapshot(m)
+}
 
 // hasHappened reports whether the steps up to the shown one have a moment of a kind.
-func (m *Model) hasHappened(k moment.Kind) bool {
-	return m.Viewer.Summary().Count(k, 0, m.Viewer.At()+1) > 0
+func hasHappened(v *viewer.Viewer, k moment.Kind) bool {
+	return v.Summary().Count(k, 0, v.At()+1) > 0
 }
 
 // afterFirstPut proposes a change of the members, and then a snapshot. It returns "" if the user has seen both.
 func afterFirstPut(m *Model) string {
 	switch {
-	case !m.offersKey(keyaction.Members):
-	case !m.hasHappened(moment.Configured) && proposesSnapshot(m):
+	case !m.Keys.offers(m, keyaction.Members):
+	case !hasHappened(&m.Viewer, moment.Configured) && proposesSnapshot(m):
 		return m.F("Press %s to change the members, or %s.", m.Keys.Of(keyaction.Members), nameExperiment(m))
-	case !m.hasHappened(moment.Configured):
+	case !hasHappened(&m.Viewer, moment.Configured):
 		return m.F("Press %s to add or remove a member.", m.Keys.Of(keyaction.Members))
-	case !m.WorksHere(m.Keys.Row(keyaction.Snapshot).Command):
-	case !m.hasHappened(moment.Snapshotted) && m.mustSelect(m.Viewer.View().Leader()):
+	case !WorksHere(&m.Viewer, m.Keys.Row(keyaction.Snapshot).Command):
+	case !hasHappened(&m.Viewer, moment.Snapshotted) && m.mustSelect(m.Viewer.View().Leader()):
 		return m.F("For a snapshot on the leader, select %v with %s and press %s.", m.Viewer.View().Leader(), m.Keys.Of(keyaction.NextNode), m.Keys.Of(keyaction.Snapshot))
-	case !m.hasHappened(moment.Snapshotted) && m.offersKey(keyaction.Snapshot):
+	case !hasHappened(&m.Viewer, moment.Snapshotted) && m.Keys.offers(m, keyaction.Snapshot):
 		return m.F("Press %s for the members, or %s for a snapshot.", m.Keys.Of(keyaction.Members), m.Keys.Of(keyaction.Snapshot))
 	}
 	return ""
@@ -463,7 +467,7 @@ const NeedSnapshotKey = "S"
 func offersSnapshot(m *Model) bool {
 	faults := m.Keys.Row(keyaction.Faults)
 	return faults.items != nil && faults.Offered(m) && slices.ContainsFunc(faults.items(m), func(it Item) bool {
-		return it.Key == NeedSnapshotKey && it.Disabled == "" && m.WorksHere(it.Command())
+		return it.Key == NeedSnapshotKey && it.Disabled == "" && WorksHere(&m.Viewer, it.Command())
 	})
 }
 
@@ -484,7 +488,7 @@ func (n *narrator) Share(m *Model) (SharedLink, error) {
 		return s, err
 	}
 	whole := n.example.Link()
-	if m.HasWork() {
+	if m.Work.Exists(m) {
 		s.After = m.T("This link plays the example from its beginning:") + "\n" + m.addressOf(whole)
 		return s, nil
 	}

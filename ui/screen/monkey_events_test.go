@@ -210,5 +210,5 @@ func (mo *monkey) other() tea.Msg {
 		}
 		return pick[tea.Msg](mo, tea.FocusMsg{}, tea.BlurMsg{}, struct{}{})
 	}
-	return mo.m.Player.Due(mo.m.playSteps)
+	return mo.m.Player.Due(func() { mo.m.Player.playSteps(mo.m) })
 }

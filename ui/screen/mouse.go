@@ -9,34 +9,40 @@ import (
 	"raftviz/ui/frame"
 )
 
+// pointer handles the mouse.
+type pointer struct {
+	// dragged has the parts of the timeline as they were when a drag began on it. In the header, its place depends on the step.
+	dragged []frame.HitArea
+}
+
 // wheelRows is the number of rows for one notch of the wheel.
 const wheelRows = 3
 
-func (m *Model) mouse(e tea.MouseMsg) {
+func (pt *pointer) handle(m *Model, e tea.MouseMsg) {
 	if m.Width == 0 || m.Viewer.Len() == 0 || m.Layout().TooSmall {
 		return
 	}
 	switch {
 	case e.Button == tea.MouseButtonWheelUp:
-		m.wheel(e, -wheelRows)
+		pt.wheel(m, e, -wheelRows)
 	case e.Button == tea.MouseButtonWheelDown:
-		m.wheel(e, wheelRows)
+		pt.wheel(m, e, wheelRows)
 	case e.Button == tea.MouseButtonLeft && e.Action == tea.MouseActionPress && m.Overlay != nil:
-		m.clickOverlay(e.X, e.Y)
+		pt.clickOverlay(m, e.X, e.Y)
 	case e.Button == tea.MouseButtonLeft && e.Action == tea.MouseActionPress:
-		m.click(e.X, e.Y)
+		pt.click(m, e.X, e.Y)
 	case e.Button == tea.MouseButtonLeft && e.Action == tea.MouseActionMotion && m.Overlay == nil:
-		m.drag(e.X)
+		pt.drag(m, e.X)
 		m.tools.point(m, ByDrag, nil, e.X, e.Y)
 	case e.Action == tea.MouseActionRelease:
 		m.tools.point(m, ByRelease, nil, e.X, e.Y)
-		m.dragged = nil
+		pt.dragged = nil
 	}
 }
 
 // wheel scrolls the overlay. On the main screen it moves the cursor of the pane below the
 // pointer, or scrolls the text of the lesson.
-func (m *Model) wheel(e tea.MouseMsg, by int) {
+func (pt *pointer) wheel(m *Model, e tea.MouseMsg, by int) {
 	if m.Overlay != nil {
 		m.Overlay.Scroll(m, by)
 		return
@@ -48,7 +54,7 @@ func (m *Model) wheel(e tea.MouseMsg, by int) {
 			m.mode.Scroll(m, by)
 		}
 	case frame.EventsPane:
-		m.scrollEvents(by)
+		pt.scrollEvents(m, by)
 	default:
 		m.moveCursor(p, by)
 	}
@@ -56,7 +62,7 @@ func (m *Model) wheel(e tea.MouseMsg, by int) {
 
 // scrollEvents scrolls the list of events. The list scrolls only with its cursor, so scrollEvents
 // puts the cursor at the edge of the pane and moves it from there.
-func (m *Model) scrollEvents(by int) {
+func (pt *pointer) scrollEvents(m *Model, by int) {
 	if m.Viewer.IsTable(frame.EventsPane) {
 		moveInTable(m, by)
 		return
@@ -77,7 +83,7 @@ func (m *Model) scrollEvents(by int) {
 
 // clickOverlay chooses the option of the overlay below the pointer, or presses the key. A click beside the
 // overlay closes it.
-func (m *Model) clickOverlay(x, y int) {
+func (pt *pointer) clickOverlay(m *Model, x, y int) {
 	s := m.Drawn().HitAt(x, y)
 	switch {
 	case s != nil && s.Item.Kind == frame.Press:
@@ -98,7 +104,7 @@ func pressInOverlay(m *Model, action string) {
 
 // click selects the item below the pointer. If it is selected already, the inspector opens, or its actions if the mode
 // awaits a move. A tap opens them at once. A click beside the items of a pane moves the focus to the pane.
-func (m *Model) click(x, y int) {
+func (pt *pointer) click(m *Model, x, y int) {
 	f := m.Drawn()
 	s := f.HitAt(x, y)
 	switch {
@@ -121,19 +127,19 @@ func (m *Model) click(x, y int) {
 	case s.Pane == frame.TimelinePane && m.running != nil:
 		m.Status.ShowError(WhyBusy(m))
 	case s.Pane == frame.TimelinePane:
-		m.dragged = slices.DeleteFunc(slices.Clone(f.HitAreas), func(a frame.HitArea) bool { return a.Pane != frame.TimelinePane || a.Rect.Empty() })
-		m.drag(x)
+		pt.dragged = slices.DeleteFunc(slices.Clone(f.HitAreas), func(a frame.HitArea) bool { return a.Pane != frame.TimelinePane || a.Rect.Empty() })
+		pt.drag(m, x)
 	case s.Pane == frame.FieldsPane && s.Item.Kind == frame.Moment:
 		clickTickBox(m, s.Item)
 	default:
-		m.clickItem(f, s, x, y)
+		pt.clickItem(m, f, s, x, y)
 	}
 }
 
 // clickItem selects an item of a pane, or opens it if it is selected already.
-func (m *Model) clickItem(f *frame.Frame, s *frame.HitArea, x, y int) {
+func (pt *pointer) clickItem(m *Model, f *frame.Frame, s *frame.HitArea, x, y int) {
 	again := m.Viewer.Pane() == s.Pane && m.Viewer.Cursor(s.Pane) == s.Item
-	m.HoldRows(f, s.Item)
+	m.Editor.HoldRows(m, f, s.Item)
 	if isOfReady := s.Pane == frame.FieldsPane && s.Item.Kind != frame.Node; isOfReady && !m.Viewer.HasExact() {
 		m.Viewer.ShowTicks(false)
 	}
@@ -145,12 +151,12 @@ func (m *Model) clickItem(f *frame.Frame, s *frame.HitArea, x, y int) {
 }
 
 // drag goes to the step at a column of the timeline, unless a command runs.
-func (m *Model) drag(x int) {
-	if len(m.dragged) == 0 || m.running != nil {
+func (pt *pointer) drag(m *Model, x int) {
+	if len(pt.dragged) == 0 || m.running != nil {
 		return
 	}
-	step := m.dragged[0].Item.Step
-	for _, a := range m.dragged {
+	step := pt.dragged[0].Item.Step
+	for _, a := range pt.dragged {
 		if a.Rect.X <= x {
 			step = a.Item.Step
 		}

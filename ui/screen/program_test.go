@@ -57,7 +57,7 @@ func TestTheLawsOfTheScreenHoldForAProgram(t *testing.T) {
 	t.Run("the user's keys", func(t *testing.T) { givesWayToTheUsersKeys(node.open(t)) })
 	t.Run("loop", func(t *testing.T) {
 		m := node.open(t).M
-		m.ShowLoop()
+		m.Editor.Show(m)
 		offersNoLoop(t, m, "program")
 	})
 }

@@ -45,11 +45,11 @@ func (s Shell) answerGuess(typed command.Line) bool {
 		return false
 	}
 	name, _, _ := strings.Cut(line, " ")
-	words, commands, key := s.meantWords(name), command.Meant(line), m.meantKey(line)
+	words, commands, key := s.meantWords(name), command.Meant(line), m.Keys.meantKey(m, line)
 	var hint string
 	switch {
 	case words != nil || key != nil:
-		hint = m.guessHint(append(words, commands...), key)
+		hint = m.Keys.guessHint(m, append(words, commands...), key)
 	case commands == nil:
 		hint = s.otherHint(name)
 	}
@@ -87,11 +87,11 @@ func (s Shell) meantWords(name string) (words []string) {
 }
 
 // meantKey returns the key of this screen that a line describes, nil for none. "view logs" and "view 3" describe that view.
-func (m *Model) meantKey(line string) *Binding {
+func (km *Keymap) meantKey(m *Model, line string) *Binding {
 	line = strings.ToLower(line)
 	first, _, _ := strings.Cut(line, " ")
 	for _, word := range []string{strings.TrimPrefix(line, "view "), first} {
-		if b := m.Keys.Find(func(b *Binding) bool { return b.Place == OnMain && b.isCalled(word) && !b.Impossible(m) }); b != nil {
+		if b := km.Find(func(b *Binding) bool { return b.Place == OnMain && b.isCalled(word) && !b.Impossible(m) }); b != nil {
 			return b
 		}
 	}
@@ -115,26 +115,26 @@ func (b *Binding) showsView() bool {
 }
 
 // guessHint names a key and some lines to type. Each can be nil.
-func (m *Model) guessHint(lines []string, key *Binding) string {
+func (km *Keymap) guessHint(m *Model, lines []string, key *Binding) string {
 	switch {
 	case key == nil && lines == nil:
 		return ""
 	case key == nil:
 		return m.F("did you mean %s?", say.Join(lines, " or "))
 	case lines == nil:
-		return m.pressHint(key)
+		return km.pressHint(m, key)
 	}
-	return m.F("%s, or type %s", m.pressHint(key), say.Join(lines, " or "))
+	return m.F("%s, or type %s", km.pressHint(m, key), say.Join(lines, " or "))
 }
 
-func (m *Model) pressHint(b *Binding) string {
+func (km *Keymap) pressHint(m *Model, b *Binding) string {
 	if !b.showsView() {
-		return m.F("press %s (%s)", m.Keys.Of(b.ID), strings.TrimRight(m.Keys.KeyText(b.Texts(m).Does), " …"))
+		return m.F("press %s (%s)", km.Of(b.ID), strings.TrimRight(km.KeyText(b.Texts(m).Does), " …"))
 	}
 	if w := m.mode.Lesson(); w != nil && w.OpenQuestion() != nil { // a digit would answer it
-		return m.F("%s and %s show other views", m.Keys.Of(keyaction.PreviousView), m.Keys.Of(keyaction.NextView))
+		return m.F("%s and %s show other views", km.Of(keyaction.PreviousView), km.Of(keyaction.NextView))
 	}
-	return m.F("press %s for the view %s", m.Keys.Of(b.ID), m.T(b.Does))
+	return m.F("press %s for the view %s", km.Of(b.ID), m.T(b.Does))
 }
 
 // opensBreakpoints opens the menu of the breakpoints for a line that asks for one, but does not say where. It reports
@@ -151,9 +151,9 @@ func opensBreakpoints(m *Model, line string) bool {
 // matches, because n is "next" in delve. It returns "" if that key does nothing.
 func nameKeyForReady(m *Model, by int) string {
 	switch {
-	case by > 0 && m.offersKey(keyaction.NextReady):
+	case by > 0 && m.Keys.offers(m, keyaction.NextReady):
 		return m.F("%s goes to the next Ready", m.Keys.Of(keyaction.NextReady))
-	case by < 0 && m.offersKey(keyaction.PreviousReady):
+	case by < 0 && m.Keys.offers(m, keyaction.PreviousReady):
 		return m.F("%s goes to the previous Ready", m.Keys.Of(keyaction.PreviousReady))
 	}
 	return ""
@@ -161,5 +161,5 @@ func nameKeyForReady(m *Model, by int) string {
 
 // HintFor names the words, the commands and the key that a name can mean, "" for none.
 func (s Shell) HintFor(name string) string {
-	return s.m.guessHint(append(s.meantWords(name), command.Meant(name)...), s.m.meantKey(name))
+	return s.m.Keys.guessHint(s.m, append(s.meantWords(name), command.Meant(name)...), s.m.Keys.meantKey(s.m, name))
 }

@@ -130,7 +130,7 @@ func TestSpeedSetsTheStepsOfAPlayTick(t *testing.T) {
 	if first != 2 {
 		t.Errorf("the lab has %d steps after P, want 2", first)
 	}
-	late := s.M.Player.Due(s.M.playSteps)
+	late := s.M.Player.Due(func() { s.M.Player.playSteps(s.M) })
 	s.Press("P", "P")
 	first = s.M.Viewer.Len()
 	s.Send(late)

@@ -75,7 +75,7 @@ func jump(end int) Action {
 			return
 		}
 		if end == 0 && m.Viewer.Pane() == frame.EventsPane && m.Viewer.Found() != nil && m.Viewer.Found().Done(m.Viewer.Len()) < 100 {
-			m.await(jump(end)) // the first match is not known yet
+			m.filterWait.await(m, jump(end)) // the first match is not known yet
 			return
 		}
 		if IsInTable(m) {
@@ -276,13 +276,13 @@ func (m *Model) notePause() {
 }
 
 // follow moves the frame after a command.
-func (m *Model) follow(out Outcome) {
-	m.Viewer.Follow(out.First, out.Made(), out.stepped, m.isStepping(out))
+func (out Outcome) follow(m *Model) {
+	m.Viewer.Follow(out.First, out.Made(), out.stepped, out.isStepping(m))
 }
 
 // isStepping reports whether a command has gone to a step or a Ready, so that the user wants to see who acts there. A whole
 // tick belongs to all nodes.
-func (m *Model) isStepping(out Outcome) bool {
+func (out Outcome) isStepping(m *Model) bool {
 	goesToStep := out.Spec.Does(command.GoesTo) && !m.Viewer.ByTicks()
 	return goesToStep || out.IsBreak() || out.Spec.Does(command.RunsToReady, command.GoesBackToReady, command.RunsSteps,
 		command.GoesForward, command.GoesBack, command.RunsStages, command.RunsReady, command.Explores)
@@ -290,7 +290,7 @@ func (m *Model) isStepping(out Outcome) bool {
 
 // notePace notes whether a command has run past heartbeats, or has led the user to one. before is the step that was shown
 // before it.
-func (m *Model) notePace(out Outcome, before int) {
+func (out Outcome) notePace(m *Model, before int) {
 	kind := m.Viewer.Step(m.Viewer.At()).Kind
 	stopsAtReady := out.Spec.Does(command.RunsToReady) && kind == view.KindTake
 	stopsAtMessage := out.Spec.Does(command.RunsUntil) && kind == view.KindDeliver

@@ -32,7 +32,7 @@ func (u *user) addressOf(l link.Link) string {
 
 // share shows a link to the screen, and copies it.
 func share(m *Model) {
-	m.PauseLab() // the next step would replace an error
+	m.Player.PauseLab(m) // the next step would replace an error
 	s, err := linkTo(m)
 	if err != nil {
 		m.Status.ShowError(m.F("%s: %v", "share", err))

@@ -30,7 +30,7 @@ type ShelvedState struct {
 }
 
 func shelveState(m *Model) ShelvedState {
-	return ShelvedState{View: m.Viewer.Page().String(), Ring: m.Viewer.Ring(), Unsaved: m.unsaved, InFiles: maps.Clone(m.inFiles)}
+	return ShelvedState{View: m.Viewer.Page().String(), Ring: m.Viewer.Ring(), Unsaved: m.Work.unsaved, InFiles: maps.Clone(m.Work.inFiles)}
 }
 
 // Copy is the work of a guest's screen, which can stay open. Mode can be nil, and only the guest's updates may use it.
@@ -128,7 +128,7 @@ func (r *restoring) finish(m *Model, leftOut []*say.Text, err error) {
 	page, _ := frame.ParsePage(state.View)
 	m.Viewer.SetPage(page)
 	m.Viewer.SetRing(state.Ring)
-	m.unsaved, m.inFiles = state.Unsaved, maps.Clone(state.InFiles)
+	m.Work.unsaved, m.Work.inFiles = state.Unsaved, maps.Clone(state.InFiles)
 	r.from.resume(m)
 	r.done(m, say.Each(leftOut, func(t *say.Text) string { return m.Say(t) }))
 }

@@ -20,13 +20,21 @@ import (
 
 // This file shows the caption of the subject in the status row. The modes add their story, and advice about keys.
 
-func (m *Model) arrival() subject.Arrival {
-	return subject.Arrival{Line: m.Status.Command(), ByKey: m.Status.Current().Line != "" && m.Status.Echo() == "", StoodStill: m.stoodStill, From: m.cameFrom}
+// captions knows how the user has come to the shown step.
+type captions struct {
+	// stoodStill is set if the last command has found the cluster idle.
+	stoodStill bool
+	// cameFrom is the step that was shown before the last command, -1 unless a key has given that command.
+	cameFrom int
+}
+
+func (cs *captions) arrival(m *Model) subject.Arrival {
+	return subject.Arrival{Line: m.Status.Command(), ByKey: m.Status.Current().Line != "" && m.Status.Echo() == "", StoodStill: cs.stoodStill, From: cs.cameFrom}
 }
 
 // caption returns the caption of the subject. v has what the mode adds.
-func (m *Model) caption(v subject.Voice) subject.Caption {
-	v.Language, v.Arrival, v.UnpinKey = m.Language, m.arrival(), m.Keys.Of(keyaction.FollowNode)
+func (cs *captions) caption(m *Model, v subject.Voice) subject.Caption {
+	v.Language, v.Arrival, v.UnpinKey = m.Language, cs.arrival(m), m.Keys.Of(keyaction.FollowNode)
 	v.Room = captionRoom(m.Width)
 	return m.Viewer.Situation().Subject().Caption(v)
 }
@@ -38,8 +46,8 @@ func captionRoom(width int) int {
 	return rows*width - lostColumns
 }
 
-// showCaption shows a caption, and then an advice, which can be "".
-func (m *Model) showCaption(c subject.Caption, advice string) {
+// show shows a caption, and then an advice, which can be "".
+func (cs *captions) show(m *Model, c subject.Caption, advice string) {
 	if c.Topic == subject.Nothing || m.showsPlainRing() {
 		m.Status.DropExplanation()
 		return
@@ -61,12 +69,12 @@ func (m *Model) showCaption(c subject.Caption, advice string) {
 	if advice == HowToStep(m) && m.CutsStatus() { // the bottom line has these keys too, so they need not cover the Ready
 		advice = ""
 	}
-	m.showWithWay(status.Caption{Node: m.Viewer.Situation().Node(), Topic: c.Topic, Body: subject.Sentences(prelude, c.Body(advice)), Advice: advice, Unsaid: c.Unsaid(advice)}, c.Way)
+	cs.showWithWay(m, status.Caption{Node: m.Viewer.Situation().Node(), Topic: c.Topic, Body: subject.Sentences(prelude, c.Body(advice)), Advice: advice, Unsaid: c.Unsaid(advice)}, c.Way)
 }
 
 // showWithWay shows a caption with the count of what the last key has passed, which can be "". The count comes first if the
 // end of the caption is cut.
-func (m *Model) showWithWay(c status.Caption, way string) {
+func (cs *captions) showWithWay(m *Model, c status.Caption, way string) {
 	m.Status.Explain(subject.Sentences(c.Body, way, c.Advice))
 	if way != "" && m.CutsStatus() {
 		m.Status.Explain(subject.Sentences(way, c.Body, c.Advice))
@@ -84,8 +92,8 @@ func openCaption(m *Model) {
 	m.OpenText(m.T("caption"), cmp.Or(text, m.T("this step has no caption")))
 }
 
-// replaceStaleCaption names the selected node instead of a caption whose node the frame has left.
-func (m *Model) replaceStaleCaption() {
+// replaceStale names the selected node instead of a caption whose node the frame has left.
+func (cs *captions) replaceStale(m *Model) {
 	isShown := m.Status.Current().Explains && m.Status.Current().Note == m.Status.Caption().Text
 	isAtRest := !m.Viewer.Playing() && !m.Busy()
 	if isShown && isAtRest && m.Status.Caption().Node != m.Viewer.Selected() && m.Status.Caption().Node != m.Viewer.Situation().Node() {
@@ -96,10 +104,10 @@ func (m *Model) replaceStaleCaption() {
 // Tell gives a screen without a narrator the caption of the Ready or the step to which the user has gone. A note of the
 // command comes before that of a step, unless it is the position, which the header of a recording has.
 func (labMode) Tell(m *Model, _ int) {
-	c := m.caption(subject.Voice{})
-	hasNote := m.Status.Current().Note != "" && !(m.mode.Traits().ReadOnly && m.Viewer.Situation().WentByStep(m.arrival()))
+	c := m.captions.caption(m, subject.Voice{})
+	hasNote := m.Status.Current().Note != "" && !(m.mode.Traits().ReadOnly && m.Viewer.Situation().WentByStep(m.captions.arrival(m)))
 	if c.Topic >= subject.Ready || !hasNote {
-		m.showCaption(c, "")
+		m.captions.show(m, c, "")
 	}
 }
 
@@ -120,8 +128,8 @@ func adviseRestart(m *Model) string {
 
 // whatIdleCanDo names the keys that change an idle cluster.
 func whatIdleCanDo(m *Model) string {
-	canChoose := m.offersKey(keyaction.Put) && m.Allows(keyaction.Put.Name()) && tickAdvice(m) != ""
-	if canChoose && m.Viewer.Situation().ShowsIdleHeartbeats(m.arrival()) {
+	canChoose := m.Keys.offers(m, keyaction.Put) && m.Keys.Allows(m, keyaction.Put.Name()) && tickAdvice(m) != ""
+	if canChoose && m.Viewer.Situation().ShowsIdleHeartbeats(m.captions.arrival(m)) {
 		return m.F("To get past them, press %s for a put, or %s for a whole tick.", m.Keys.Of(keyaction.Put), m.Keys.Of(keyaction.NextTick))
 	}
 	if canChoose {

@@ -67,7 +67,7 @@ func (p *Probe) EndMotion() {
 // PlayerTimer returns the message of the player's timer, and the time after which it would come.
 func (p *Probe) PlayerTimer() (tea.Msg, time.Duration) {
 	m := p.Top()
-	return m.Player.Due(m.playSteps), m.untilNextStep()
+	return m.Player.Due(func() { m.Player.playSteps(m) }), m.Player.untilNextStep(m)
 }
 
 // OpenPrompt opens the prompt with a text, in place of any dialog or menu.

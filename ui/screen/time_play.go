@@ -17,32 +17,35 @@ import (
 
 // This file has the actions that play and pause a cluster.
 
+// Playback is the player of a screen, with the commands that it runs.
+type Playback struct{ player.Player }
+
 // PlayRecorded starts the player at the shown step, for steps that exist already.
-func (m *Model) PlayRecorded() {
-	m.Player.Start(true)
-	m.scheduleSteps()
+func (pb *Playback) PlayRecorded(m *Model) {
+	pb.Start(true)
+	pb.scheduleSteps(m)
 }
 
 // EndReplay stops a player that has begun with recorded steps, if none of them is left.
-func (m *Model) EndReplay() {
-	if m.Player.On() && m.Player.Replays() && !m.Viewer.Past() {
+func (pb *Playback) EndReplay(m *Model) {
+	if pb.On() && pb.Replays() && !m.Viewer.Past() {
 		m.Pause()
 	}
 }
 
 // scheduleSteps starts a timer for the next steps if the player is on.
-func (m *Model) scheduleSteps() {
-	if !m.Player.On() {
+func (pb *Playback) scheduleSteps(m *Model) {
+	if !pb.On() {
 		return
 	}
-	due := m.Player.Due(m.playSteps)
-	m.Async(After(m.untilNextStep(), due))
+	due := pb.Due(func() { pb.playSteps(m) })
+	m.Async(After(pb.untilNextStep(m), due))
 }
 
 // untilNextStep returns how long the player shows the present step.
-func (m *Model) untilNextStep() time.Duration {
-	if m.ShowsFinding() {
-		return cmp.Or(m.explored.stay(m), m.Player.Interval())
+func (pb *Playback) untilNextStep(m *Model) time.Duration {
+	if m.Finding.IsShown(m) {
+		return cmp.Or(m.Finding.run.stay(m), pb.Interval())
 	}
 	return m.mode.Stay(m)
 }
@@ -78,11 +81,11 @@ func travels(e view.Event) bool {
 }
 
 // motionTime returns how long things move in the present step.
-func (m *Model) motionTime() time.Duration {
+func (pb *Playback) motionTime(m *Model) time.Duration {
 	if m.mode.PlaysStep(m) {
 		return m.mode.Stay(m)
 	}
-	return min(m.untilNextStep(), max(m.Player.Interval(), labMode{}.Stay(m)))
+	return min(pb.untilNextStep(m), max(pb.Interval(), labMode{}.Stay(m)))
 }
 
 // step runs the next step, or shows the next recorded one. If steps come without a key press, it only pauses them.
@@ -92,7 +95,7 @@ func step(m *Model) {
 		return
 	}
 	if !m.Busy() {
-		m.noteDeparture(byStep)
+		m.trail.noteDeparture(m, byStep)
 	}
 	m.Run(m.nextStep(1))
 }
@@ -109,8 +112,8 @@ func TogglePlay(m *Model) {
 	case m.mode.Traits().RealTime && !m.Viewer.Past():
 		m.Run("resume")
 	default:
-		m.startPlaying()
-		m.playSteps()
+		m.Player.startPlaying(m)
+		m.Player.playSteps(m)
 	}
 }
 
@@ -124,34 +127,34 @@ func pausesPlayer(m *Model, line command.Line) bool {
 	return true
 }
 
-func (m *Model) startPlaying() {
-	m.Player.Start(m.replays())
+func (pb *Playback) startPlaying(m *Model) {
+	pb.Start(m.replays())
 	m.Status.Show(frame.Status{Line: m.nextStep(1), Note: m.F("playing; %s or %s pauses", m.Keys.Of(keyaction.Play), m.Keys.Of(keyaction.Step))})
 }
 
 // PauseLab pauses the player if it works, and says so. A live cluster goes on.
-func (m *Model) PauseLab() {
-	if m.Player.On() {
+func (pb *Playback) PauseLab(m *Model) {
+	if pb.On() {
 		TogglePlay(m)
 	}
 }
 
 // playSteps makes or shows the steps for one frame, unless a command runs. It schedules the next ones.
-func (m *Model) playSteps() {
+func (pb *Playback) playSteps(m *Model) {
 	switch {
 	case m.running != nil:
-	case m.ShowsFinding() && m.explored.ofProgram && m.Viewer.At() < m.explored.End:
-		m.PlayOn(m.explored.stride(m.Viewer.At(), m.Player.Steps()))
+	case m.Finding.IsShown(m) && m.Finding.run.ofProgram && m.Viewer.At() < m.Finding.run.End:
+		pb.PlayOn(m, m.Finding.run.stride(m.Viewer.At(), pb.Steps()))
 	default:
 		m.mode.PlayNext(m)
 	}
-	m.scheduleSteps()
+	pb.scheduleSteps(m)
 }
 
-func (labMode) PlayNext(m *Model) { m.PlayOn(m.Player.Steps()) }
+func (labMode) PlayNext(m *Model) { m.Player.PlayOn(m, m.Player.Steps()) }
 
 // PlayOn makes or shows some steps for the player.
-func (m *Model) PlayOn(steps int) {
+func (pb *Playback) PlayOn(m *Model, steps int) {
 	before := m.Viewer.At()
 	m.Begin(m.nextStep(steps), func(out Outcome) {
 		switch {
@@ -160,10 +163,10 @@ func (m *Model) PlayOn(steps int) {
 		case out.Err != nil:
 			m.Report(out, 0)
 			m.Viewer.SelectActingNode() // its step has reached a breakpoint, or has violated a property
-		case m.problemOf(out) != "" || m.ReadValue(out) != "":
+		case out.problem(m) != "" || out.ReadValue(m) != "":
 			m.Report(out, 0)
 			m.HoldResult()
-		case m.Player.Replays() && !m.Viewer.Past():
+		case pb.Replays() && !m.Viewer.Past():
 			m.Pause()
 			m.Status.ShowNote(cmp.Or(m.Say(m.mode.Traits().Newest), m.F("this is the newest step; %s runs new steps", m.Keys.Of(keyaction.Play))))
 			m.Tell(before)
@@ -182,6 +185,6 @@ func changeSpeed(by int) Action {
 			return
 		}
 		m.Status.ShowNote(m.F("speed %v: %s per second", m.Player.Speed, m.Status.Steps(int(m.Player.Speed))))
-		m.scheduleSteps()
+		m.Player.scheduleSteps(m)
 	}
 }

@@ -12,7 +12,7 @@ func TestTheFirstExampleHasALeaderWithinTenSeconds(t *testing.T) {
 		p := openAtHome(t, size[0], size[1])
 		p.Press(":examples election", "enter")
 		for took := time.Duration(0); p.M.Viewer.View().Leader() == 0; p.PlayNext() {
-			if took += p.M.untilNextStep(); took > 9*time.Second { // drawing needs some time too
+			if took += p.M.Player.untilNextStep(p.M); took > 9*time.Second { // drawing needs some time too
 				t.Fatalf("at %v, nobody leads after %v", size, took)
 			}
 		}
@@ -26,8 +26,8 @@ func TestEachMessageOfAPutMovesForHalfASecond(t *testing.T) {
 		s.M.Viewer.ShowPage(s.M.Viewer.Page(), false)
 		for s.Do("put x 1 nowait"); len(s.M.Viewer.View().Requests) > 0 || s.M.Viewer.View().Node(1).Applied < 5; s.Do("step") {
 			step := s.M.Viewer.Step(s.M.Viewer.At())
-			if moves := step.Kind == view.KindDeliver || step.Stage == view.Send; moves && s.M.motionTime() < time.Second/2 {
-				t.Errorf("%s: step %d moves for %v", name, s.M.Viewer.At(), s.M.motionTime())
+			if moves := step.Kind == view.KindDeliver || step.Stage == view.Send; moves && s.M.Player.motionTime(s.M) < time.Second/2 {
+				t.Errorf("%s: step %d moves for %v", name, s.M.Viewer.At(), s.M.Player.motionTime(s.M))
 			}
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/caption/ticksummary"
 	"raftviz/ui/screen/keyaction"
+	"raftviz/ui/screen/viewer"
 )
 
 // This file has the keys that go by whole ticks, and decides when the box of the tick replaces the Ready.
@@ -24,7 +25,7 @@ func NextTick(m *Model) {
 		}
 		from, next := m.Viewer.At(), ticksummary.Next(m.Viewer.Kept(), m.Viewer.At(), m.Viewer.Newest())
 		m.Pause()
-		m.noteDeparture(byTick)
+		m.trail.noteDeparture(m, byTick)
 		goToTick(m, next)
 		// A live cluster can wait for a message that TCP has lost. Then the tick never comes to rest.
 		if isStuck := m.mode.Traits().RealTime && m.Viewer.At() == from && !m.Busy() && !m.Status.Current().Error; isStuck {
@@ -34,22 +35,22 @@ func NextTick(m *Model) {
 }
 
 // TickEndAfter returns the first later step in which a tick has ended, or else the newest one.
-func (m *Model) TickEndAfter(step int) int {
-	next := ticksummary.Next(m.Viewer.Kept(), step, m.Viewer.Newest())
-	if tick := m.Viewer.Kept().Tick(next, m.Viewer.Newest()); tick.Number >= next {
+func TickEndAfter(v *viewer.Viewer, step int) int {
+	next := ticksummary.Next(v.Kept(), step, v.Newest())
+	if tick := v.Kept().Tick(next, v.Newest()); tick.Number >= next {
 		return tick.Last
 	}
-	return m.Viewer.Newest()
+	return v.Newest()
 }
 
 func goToTick(m *Model, number int) { look(fmt.Sprintf("goto tick %d", number))(m) }
 
 // endsWithLastNode reports whether the last running node has stopped in the steps of a tick, such as by applying its own
 // removal. That is what the tick has done, and no mistake of the user.
-func (m *Model) endsWithLastNode(out Outcome) bool {
+func (out Outcome) endsWithLastNode(m *Model) bool {
 	_, isViolation := errors.AsType[*cluster.Violated](out.Err)
 	isAnyUp := slices.ContainsFunc(m.Viewer.View().Nodes, func(n *view.Node) bool { return !n.Down() })
-	return out.GoesByTick() && out.Made() > 0 && !isAnyUp && !isViolation && m.problemOf(out) == ""
+	return out.GoesByTick() && out.Made() > 0 && !isAnyUp && !isViolation && out.problem(m) == ""
 }
 
 func (m *Model) sayLastNodeStopped() string {
@@ -67,7 +68,7 @@ func tickAll(m *Model) {
 }
 
 func previousTick(m *Model) {
-	if m.retrace(byTick) {
+	if m.trail.retrace(m, byTick) {
 		return
 	}
 	m.Viewer.ShowTicks(true)
@@ -77,7 +78,7 @@ func previousTick(m *Model) {
 // previousReady opens the first Ready of a whole tick that has more than heartbeats, and otherwise goes to the previous Ready.
 // The command skips heartbeats, but they are all that most ticks have to show.
 func previousReady(m *Model) {
-	if m.retrace(byReady) {
+	if m.trail.retrace(m, byReady) {
 		return
 	}
 	isBetweenHeartbeats := m.Viewer.ByTicks() || takesHeartbeats(m.Viewer.Step(m.Viewer.At()))
@@ -98,11 +99,11 @@ func previousReady(m *Model) {
 
 // readyAfterHeartbeats returns the step of the next Ready of the tick, if the shown step takes one with only heartbeats.
 // It returns 0 otherwise.
-func (m *Model) readyAfterHeartbeats() int {
-	if !takesHeartbeats(m.Viewer.Step(m.Viewer.At())) || m.Viewer.Recorded() {
+func readyAfterHeartbeats(v *viewer.Viewer) int {
+	if !takesHeartbeats(v.Step(v.At())) || v.Recorded() {
 		return 0
 	}
-	if later := ticksummary.Of(m.Viewer.Kept(), m.Viewer.At(), m.TickEndAfter(m.Viewer.At())).Readies; later != nil {
+	if later := ticksummary.Of(v.Kept(), v.At(), TickEndAfter(v, v.At())).Readies; later != nil {
 		return later[0].Step
 	}
 	return 0
@@ -142,7 +143,7 @@ func WhyNoNextTick(m *Model) string {
 }
 
 // noteStepSize notes whether a command has gone by ticks, or by smaller steps. Other commands keep the size.
-func (m *Model) noteStepSize(out Outcome) {
+func (out Outcome) noteStepSize(m *Model) {
 	step := m.Viewer.Step(m.Viewer.At())
 	n := step.View.Node(step.Node)
 	isInReady := step.Kind.IsWork() && step.Kind != view.KindDeliver
@@ -163,7 +164,7 @@ func (m *Model) noteStepSize(out Outcome) {
 
 // uncoverWaitingReady takes the timers off a box that has no room for both, if a request or the tick of one node has left a
 // Ready waiting. The caption speaks of that Ready.
-func (m *Model) uncoverWaitingReady(out Outcome) {
+func (out Outcome) uncoverWaitingReady(m *Model) {
 	step := m.Viewer.Step(m.Viewer.At())
 	isRequest := step.Kind == view.KindRequest || step.Kind == view.KindMember
 	isSingleTick := out.Spec.Does(command.TicksNodes) && !out.TicksAll()
@@ -178,7 +179,7 @@ func (m *Model) uncoverWaitingReady(out Outcome) {
 
 // tickAdvice offers the key for a whole tick after a command that has only moved timers.
 func tickAdvice(m *Model) string {
-	if !m.offersKey(keyaction.NextTick) || !m.Allows(keyaction.NextTick.Name()) {
+	if !m.Keys.offers(m, keyaction.NextTick) || !m.Keys.Allows(m, keyaction.NextTick.Name()) {
 		return ""
 	}
 	if ticksummary.Next(m.Viewer.Kept(), m.Viewer.At(), m.Viewer.Newest()) == m.Viewer.View().Tick {

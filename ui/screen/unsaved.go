@@ -10,32 +10,40 @@ import (
 
 // This file knows which branches have steps that are in no file, and asks before the user loses them.
 
+// Work knows which steps of a screen are in no file.
+type Work struct {
+	// unsaved is set if the cluster has made steps since the start script ended, and the user has not saved all of them.
+	unsaved bool
+	inFiles savedSteps
+	// hasMovedAfterGoal is set if the user has solved their last task, and has given further commands there.
+	hasMovedAfterGoal bool
+}
+
 // savedSteps has the newest step up to which a file has each branch, by the branch's name.
 type savedSteps map[string]int
 
 // lacks reports whether a branch has steps of its own that no file has.
 func (s savedSteps) lacks(b session.Branch) bool { return b.Newest > max(s[b.Name], b.Fork) }
 
-// LosesWork reports whether the user loses something when the screen closes. Each way out of a screen asks it.
-func (m *Model) LosesWork() bool { return m.HasWork() || m.HasUnsavedMoves() }
+// WouldBeLost reports whether the user loses something when the screen closes. Each way out of a screen asks it.
+func (wk *Work) WouldBeLost(m *Model) bool { return wk.Exists(m) || wk.HasUnsavedMoves(m) }
 
-// anyWork is LosesWork for the end of the program, which also closes the screens below this one.
-func (m *Model) anyWork() bool { return m.LosesWork() || m.Below != nil && m.Below.anyWork() }
+// anyWouldBeLost is WouldBeLost for the end of the program, which also closes the screens below this one.
+func (wk *Work) anyWouldBeLost(m *Model) bool {
+	return wk.WouldBeLost(m) || m.Below != nil && m.Below.Work.anyWouldBeLost(m.Below)
+}
 
-// DiscardWork notes that the user has agreed to lose the work on this screen.
-func (m *Model) DiscardWork() { m.MarkAllSaved() }
-
-// HasWork reports whether the user has given commands outside a task, and no file has them.
-func (m *Model) HasWork() bool {
+// Exists reports whether the user has given commands outside a task, and no file has them.
+func (wk *Work) Exists(m *Model) bool {
 	if m.HasLesson() {
-		return m.unsaved && slices.ContainsFunc(m.Viewer.State().Branches, m.lacksOwn)
+		return wk.unsaved && slices.ContainsFunc(m.Viewer.State().Branches, wk.lacksOwn)
 	}
 	isTemporary := m.mode.Traits().saves || m.outsideDataDir()
-	return isTemporary && (m.unsaved || m.running != nil) // the running command makes steps
+	return isTemporary && (wk.unsaved || m.running != nil) // the running command makes steps
 }
 
 // hasWorked reports whether a line that has just made steps is work. Watching a lesson's cluster is none.
-func (m *Model) hasWorked(line command.Line) bool {
+func (wk *Work) hasWorked(m *Model, line command.Line) bool {
 	if m.HasLesson() {
 		return !m.Viewer.State().Branch.ByLesson && !isOfPlayer(line)
 	}
@@ -43,41 +51,43 @@ func (m *Model) hasWorked(line command.Line) bool {
 }
 
 // lacksOwn reports whether a branch is the user's own, and has steps that no file has.
-func (m *Model) lacksOwn(b session.Branch) bool { return !b.ByLesson && m.inFiles.lacks(b) }
+func (wk *Work) lacksOwn(b session.Branch) bool { return !b.ByLesson && wk.inFiles.lacks(b) }
 
-// isLost reports whether a branch is a reason for LosesWork.
-func (m *Model) isLost(b session.Branch) bool { return m.HasWork() && m.lacksOwn(b) || m.lacksMoves(b) }
+// isLost reports whether a branch is a reason for WouldBeLost.
+func (wk *Work) isLost(m *Model, b session.Branch) bool {
+	return wk.Exists(m) && wk.lacksOwn(b) || wk.lacksMoves(m, b)
+}
 
 // MarkAllSaved notes that the user needs no file for the steps so far, because a script has made them.
-func (m *Model) MarkAllSaved() {
-	m.unsaved, m.inFiles = false, savedSteps{}
+func (wk *Work) MarkAllSaved(m *Model) {
+	wk.unsaved, wk.inFiles = false, savedSteps{}
 	for _, b := range m.Viewer.State().Branches {
-		m.inFiles[b.Name] = b.Newest
+		wk.inFiles[b.Name] = b.Newest
 	}
 }
 
 // MarkSaved notes that a file has the current branch, and so the beginning of each branch that it comes from.
-func (m *Model) MarkSaved() {
-	if m.inFiles == nil {
-		m.inFiles = savedSteps{}
+func (wk *Work) MarkSaved(m *Model) {
+	if wk.inFiles == nil {
+		wk.inFiles = savedSteps{}
 	}
 	name, upTo := m.Viewer.State().Branch.Name, m.Viewer.State().Branch.Newest
 	for _, b := range slices.Backward(m.Viewer.State().Branches) { // a parent is older than its child
 		if b.Name == name {
-			m.inFiles[name] = max(m.inFiles[name], upTo)
+			wk.inFiles[name] = max(wk.inFiles[name], upTo)
 			name, upTo = b.Parent, min(upTo, b.Fork)
 		}
 	}
-	m.unsaved = slices.ContainsFunc(m.Viewer.State().Branches, m.lacksOwn)
+	wk.unsaved = slices.ContainsFunc(m.Viewer.State().Branches, wk.lacksOwn)
 }
 
 // HasUnsavedMoves reports whether the last task has moves that the user still needs, and has neither saved nor handed in.
-func (m *Model) HasUnsavedMoves() bool {
-	return slices.ContainsFunc(m.Viewer.State().Branches, m.lacksMoves)
+func (wk *Work) HasUnsavedMoves(m *Model) bool {
+	return slices.ContainsFunc(m.Viewer.State().Branches, func(b session.Branch) bool { return wk.lacksMoves(m, b) })
 }
 
 // lacksMoves is HasUnsavedMoves for one branch.
-func (m *Model) lacksMoves(b session.Branch) bool {
+func (wk *Work) lacksMoves(m *Model, b session.Branch) bool {
 	w := m.mode.Lesson()
 	if w == nil || m.mode.Traits().ReadOnly || b.Name != w.Attempt.Branch {
 		return false
@@ -86,14 +96,14 @@ func (m *Model) lacksMoves(b session.Branch) bool {
 	if b.Current { // the lesson learns of a move only at the end of the update
 		standing = m.Viewer.State().Task
 	}
-	isNeeded := !standing.Reached || m.hasMovedAfterGoal || m.MayBeHomework()
-	return standing.Moves > 0 && m.inFiles.lacks(b) && isNeeded
+	isNeeded := !standing.Reached || wk.hasMovedAfterGoal || m.MayBeHomework()
+	return standing.Moves > 0 && wk.inFiles.lacks(b) && isNeeded
 }
 
 // noteMoveAfterGoal notes whether a line that has just made steps goes on from a solved task. The progress keeps only that it is solved.
-func (m *Model) noteMoveAfterGoal(line command.Line) {
+func (wk *Work) noteMoveAfterGoal(m *Model, line command.Line) {
 	if w := m.mode.Lesson(); w != nil && w.IsAttempt(m.Viewer.State().Branch) {
-		m.hasMovedAfterGoal = w.Attempt.Reached && (m.hasMovedAfterGoal || !isOfPlayer(line))
+		wk.hasMovedAfterGoal = w.Attempt.Reached && (wk.hasMovedAfterGoal || !isOfPlayer(line))
 	}
 }
 
@@ -104,11 +114,11 @@ func (m *Model) MayBeHomework() bool {
 }
 
 // otherUnsavedBranches names the branches with unsaved steps if the current one has none. Otherwise it returns nil.
-func (m *Model) otherUnsavedBranches() (names []string) {
+func (wk *Work) otherUnsavedBranches(m *Model) (names []string) {
 	current := m.Viewer.State().Branch
-	isCurrentSaved := m.inFiles[current.Name] >= current.Newest || m.HasLesson() && !m.isLost(current)
+	isCurrentSaved := wk.inFiles[current.Name] >= current.Newest || m.HasLesson() && !wk.isLost(m, current)
 	for _, b := range m.Viewer.State().Branches {
-		if isCurrentSaved && m.isLost(b) {
+		if isCurrentSaved && wk.isLost(m, b) {
 			names = append(names, b.Name)
 		}
 	}
@@ -148,11 +158,11 @@ func Quit(m *Model) {
 // leaveOrAsk leaves the screen or ends the program. If the user would lose their work, it asks first.
 func leaveOrAsk(m *Model) {
 	switch {
-	case m.quits() && m.anyWork():
+	case m.quits() && m.Work.anyWouldBeLost(m):
 		askToQuit(m)
 	case m.quits():
 		m.End()
-	case m.LosesWork():
+	case m.Work.WouldBeLost(m):
 		m.AskToLeave(m.T("leave without saving?"), m.T("leave: the session is lost"), (*Model).leave)
 	default:
 		m.leave()
@@ -165,9 +175,9 @@ func askToQuit(m *Model) {
 
 // AskToLeave asks before an action that loses work, and offers to save that first. does describes the action.
 func (m *Model) AskToLeave(title, does string, leave Action) {
-	m.PauseLab()
+	m.Player.PauseLab(m)
 	m.AskBeforeLoss(title, func(m *Model) []Item {
-		if names := m.otherUnsavedBranches(); names != nil {
+		if names := m.Work.otherUnsavedBranches(m); names != nil {
 			loss := m.F("leave: the branch %s is lost", names[0])
 			if len(names) > 1 {
 				loss = m.F("leave: the branch %s and %d more are lost", names[0], len(names)-1)
@@ -180,7 +190,7 @@ func (m *Model) AskToLeave(title, does string, leave Action) {
 		if user := m.role.Rights(); user.InClass && !user.Files {
 			return []Item{{Key: "y", Does: does, Act: leave}}
 		}
-		showsWork := m.HasWork() || m.HasUnsavedMoves() && m.Home == nil
+		showsWork := m.Work.Exists(m) || m.Work.HasUnsavedMoves(m) && m.Home == nil
 		return []Item{
 			{Key: "y", Does: does, Act: leave},
 			{Key: "s", Does: m.T("save it as a script first"), Line: "save ", Complete: true, Disabled: cmp.Or(WhyBusy(m), WhyNoFiles(m), Unless(showsWork, m.T("first go back to your cluster")))},

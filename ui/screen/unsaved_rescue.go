@@ -26,27 +26,27 @@ func (s *Screens) rescue(out io.Writer) {
 		return
 	}
 	for _, m := range s.open {
-		if m.LosesWork() {
-			m.rescueBranches(out)
+		if m.Work.WouldBeLost(m) {
+			m.Work.rescueBranches(m, out)
 		}
 	}
 }
 
 // rescueBranches saves the shown branch, unless it is only that of a lesson. Then it saves each other one that would be lost.
-func (m *Model) rescueBranches(out io.Writer) {
-	if shown := m.Viewer.State().Branch; !shown.ByLesson || m.isLost(shown) {
-		fmt.Fprintln(out, m.rescue("", shown))
+func (wk *Work) rescueBranches(m *Model, out io.Writer) {
+	if shown := m.Viewer.State().Branch; !shown.ByLesson || wk.isLost(m, shown) {
+		fmt.Fprintln(out, wk.rescue(m, "", shown))
 	}
 	for _, b := range m.Viewer.State().Branches {
-		if !b.Current && m.isLost(b) {
-			fmt.Fprintf(out, "%s: %s\n", b.Name, m.rescue(b.Name, b))
+		if !b.Current && wk.isLost(m, b) {
+			fmt.Fprintf(out, "%s: %s\n", b.Name, wk.rescue(m, b.Name, b))
 		}
 	}
 }
 
 // rescue writes the branch b to a new file, and says how the user gets it back. name is its name, or "" for the current
 // branch, which a running command can have changed. If no file can be written, the result has the whole session.
-func (m *Model) rescue(name string, b session.Branch) string {
+func (wk *Work) rescue(m *Model, name string, b session.Branch) string {
 	text, err := m.Engine.SavedBranch(name)
 	if err != nil {
 		return m.F("this cannot be saved: %v", err)
@@ -66,7 +66,7 @@ func (m *Model) rescue(name string, b session.Branch) string {
 }
 
 const (
-	// RescuedMenu opens their list, and so does rescuedKey on a home screen that offers them.
+	// RescuedMenu opens their list, and so does RescuedKey on a home screen that offers them.
 	RescuedMenu = "unsaved"
 	RescuedKey  = "u"
 )
@@ -94,6 +94,7 @@ func offerRescued(m *Model, scriptPath string) {
 	}
 }
 
+// SayRescued returns the sentence about a number of rescued sessions.
 func SayRescued(m *Model, count int) string {
 	return m.Plural(count, "An earlier session was not saved.", "%d earlier sessions were not saved.")
 }

@@ -96,7 +96,7 @@ func TestEachUnsavedBranchIsRescued(t *testing.T) {
 	p.Press("esc")
 	p.Do("run 30", "put first 1", "run 2", "goto 200", "put second 2")
 	var out strings.Builder
-	p.M.rescueBranches(&out)
+	p.M.Work.rescueBranches(p.M, &out)
 	var all string
 	for _, line := range regexp.MustCompile(`--script (\S+)`).FindAllStringSubmatch(out.String(), -1) {
 		text, err := os.ReadFile(line[1])

@@ -21,8 +21,8 @@ func TestSavingOneBranchDoesNotLoseTheOthers(t *testing.T) {
 			t.Chdir(t.TempDir())
 			s := open(t, 80, 24, "cluster", "step 3")
 			s.Do(append(tt.lines, "save a.raft")...)
-			if s.M.HasWork() != tt.isLost {
-				t.Fatalf("hasWork is %v", s.M.HasWork())
+			if s.M.Work.Exists(s.M) != tt.isLost {
+				t.Fatalf("hasWork is %v", s.M.Work.Exists(s.M))
 			}
 			if !tt.isLost {
 				return
@@ -30,7 +30,7 @@ func TestSavingOneBranchDoesNotLoseTheOthers(t *testing.T) {
 			s.Press("q")
 			s.Shows("the branch main is lost")
 			s.Press("b")
-			if s.Do("save main.raft"); s.M.HasWork() {
+			if s.Do("save main.raft"); s.M.Work.Exists(s.M) {
 				t.Error("all branches are saved, but the program would ask")
 			}
 		})

@@ -44,6 +44,7 @@ func GoToRow(m *Model, row frame.Item) {
 	openReady(m, row.Step)
 }
 
+// IsInTable reports whether the table of Readies has the focus.
 func IsInTable(m *Model) bool { return m.Viewer.IsTable(m.Viewer.Pane()) }
 
 // ranksInTable has the keys whose place in the bottom line changes while the table has the focus.
@@ -72,6 +73,7 @@ func filterHelp(m *Model) string {
 	return m.Say(filter.Help)
 }
 
+// ClearFilter ends the filter, and says so.
 func (m *Model) ClearFilter() {
 	m.Viewer.SetFilter(filter.Filter{})
 	if showsTable(m) {
@@ -81,24 +83,30 @@ func (m *Model) ClearFilter() {
 	m.Status.ShowNote(m.T("all events are shown"))
 }
 
+// filterWait lets the search for the filter go on in parts.
+type filterWait struct {
+	// awaited is an action that needs more results, nil for none.
+	awaited Action
+}
+
 // searchMore searches the next steps for the filter. It causes another update, which searches further, until all steps are searched.
-func (m *Model) searchMore() {
+func (fw *filterWait) searchMore(m *Model) {
 	if m.Viewer.Found() == nil {
 		return
 	}
 	if m.Viewer.Search(showsTable(m)) {
 		m.Async(func() tea.Msg { return func() {} })
 	}
-	if do := m.awaited; do != nil && m.running == nil {
-		m.awaited = nil
+	if do := fw.awaited; do != nil && m.running == nil {
+		fw.awaited = nil
 		do(m)
 	}
 }
 
 // await repeats an action after each part of the search, because the search has not found enough for it yet.
 // The next key or click cancels this.
-func (m *Model) await(do Action) {
-	m.awaited = do
+func (fw *filterWait) await(m *Model, do Action) {
+	fw.awaited = do
 	m.Status.ShowNote(m.F("searching… %d%%", m.Viewer.Found().Done(m.Viewer.Len())))
 }
 
@@ -109,7 +117,7 @@ func toMatch(by int) Action {
 		step, known := m.Viewer.Found().Next(m.Viewer.At(), by, m.Viewer.Len())
 		switch {
 		case !known:
-			m.await(toMatch(by))
+			m.filterWait.await(m, toMatch(by))
 		case step < 0:
 			m.Status.ShowError(whyNoMatch(by)(m))
 		case m.Viewer.Found().Readies != nil:

@@ -15,12 +15,15 @@ import (
 
 // This file selects the calls of the Ready loop in the code pane. Package loop changes them.
 
+// LoopEditor has the rows of the loop, and the target of a drag.
+type LoopEditor struct{ loopedit.Editor }
+
 // loopActions are the actions of loopKeys.
 var loopActions = []keyaction.ID{keyaction.WhatBreaks, keyaction.SwitchCall, keyaction.EarlierCall, keyaction.LaterCall}
 
-// HasLoopKeys reports whether the keys of loopKeys work now.
-func (m *Model) HasLoopKeys() bool {
-	return m.Viewer.SelectsCode() && !m.ShowsHarm() && whyFixed(m) == ""
+// HasKeys reports whether the keys of loopKeys work now.
+func (ed *LoopEditor) HasKeys(m *Model) bool {
+	return m.Viewer.SelectsCode() && !m.Finding.ShowsHarm(m) && whyFixed(m) == ""
 }
 
 // givenLoop returns the loop that the commands up to the shown step have given to the node of the code pane.
@@ -81,7 +84,7 @@ func SelectCall(v *viewer.Viewer, s view.Stage) {
 	v.Select(frame.SourcePane, frame.Item{Kind: frame.Code, Step: v.At(), Name: nodecode.File, Number: uint64(nodecode.Find().Stages[s])})
 }
 
-func canChangeLoop(m *Model) bool { return m.Allows(keyaction.ChangeLoop.Name()) }
+func canChangeLoop(m *Model) bool { return m.Keys.Allows(m, keyaction.ChangeLoop.Name()) }
 
 func whyNoOwnLoop(m *Model) string {
 	if m.Viewer.State().Settings.Async {
@@ -101,48 +104,50 @@ func whyLoopIsFixed(m *Model) string {
 	return Unless(!ruleChangesLoop(&m.Viewer), m.F("%v breaks a rule that changes its loop", m.Viewer.Situation().Node()))
 }
 
-// ShowLoop selects the first call of the Ready loop. It shows the code pane, if needed alone. From a harm, it returns to
+// Show selects the first call of the Ready loop. It shows the code pane, if needed alone. From a harm, it returns to
 // the loop that has done it.
-func (m *Model) ShowLoop() {
-	if m.ShowsHarm() {
+func (ed *LoopEditor) Show(m *Model) {
+	if m.Finding.ShowsHarm(m) {
 		returnToLoop(m)
 		return
 	}
 	m.Pause()
 	m.Viewer.UncoverCode()
 	m.Viewer.Deselect(frame.StagesPane)
-	m.Editor.Top, m.Editor.Held = 0, false
+	ed.Top, ed.Held = 0, false
 	m.Status.Clear() // so that the caption explains the call
-	m.MakeRoomForLoop()
+	ed.MakeRoom(m)
 	if loop, isGoFile := givenLoop(&m.Viewer); isGoFile {
 		m.moveCursor(frame.SourcePane, 1)
 	} else {
-		SelectCall(&m.Viewer, m.LoopRows(loop)[0])
+		SelectCall(&m.Viewer, ed.RowsOf(loop)[0])
 	}
 }
 
-// BeginLoop is ShowLoop for a new task. It forgets the places of the calls that were switched off before.
-func (m *Model) BeginLoop() {
-	m.resetEditor()
-	m.ShowLoop()
+// Begin is Show for a new task. It forgets the places of the calls that were switched off before.
+func (ed *LoopEditor) Begin(m *Model) {
+	ed.reset(m)
+	ed.Show(m)
 }
 
 // UnselectCall ends the changing of the loop, so that the code pane shows the Ready's own calls again.
-func (m *Model) UnselectCall() { m.Viewer.Deselect(frame.SourcePane) }
+func (ed *LoopEditor) UnselectCall(m *Model) { m.Viewer.Deselect(frame.SourcePane) }
 
-// resetEditor gives the calls that are off their usual rows, except in a lesson, which can ask for these.
-func (m *Model) resetEditor() {
-	m.Editor = loopedit.Editor{}
+// reset gives the calls that are off their usual rows, except in a lesson, which can ask for these.
+func (ed *LoopEditor) reset(m *Model) {
+	ed.Editor = loopedit.Editor{}
 	if m.mode.Lesson() == nil {
-		m.Editor.Rows = view.Stages()
+		ed.Rows = view.Stages()
 	}
 }
 
-// solvesLoop reports whether the user changes the loop for a task of a lesson.
-func (m *Model) solvesLoop() bool { return m.mode.AwaitsMove(m) && m.HasLoopKeys() && canChangeLoop(m) }
+// solvesTask reports whether the user changes the loop for a task of a lesson.
+func (ed *LoopEditor) solvesTask(m *Model) bool {
+	return m.mode.AwaitsMove(m) && ed.HasKeys(m) && canChangeLoop(m)
+}
 
-// MakeRoomForLoop gives the focus to a code pane that has a row for each call. It reports whether the panes have changed.
-func (m *Model) MakeRoomForLoop() bool {
+// MakeRoom gives the focus to a code pane that has a row for each call. It reports whether the panes have changed.
+func (ed *LoopEditor) MakeRoom(m *Model) bool {
 	page, zoom, showedCode := m.Viewer.Page(), m.Viewer.Zoomed(), m.Viewer.PrefersCode()
 	rows := frame.LoopRows * m.Frame().OptionRows()
 	hasRoom := func() bool { return m.Layout().Panes[frame.SourcePane].H > rows }
@@ -156,42 +161,43 @@ func (m *Model) MakeRoomForLoop() bool {
 	return m.Viewer.Page() != page || m.Viewer.Zoomed() != zoom || m.Viewer.PrefersCode() != showedCode && !m.HasLesson()
 }
 
-func (m *Model) LoopRows(loop view.Loop) loopedit.Rows { return m.Editor.Rows.Of(loop) }
+// RowsOf returns the rows of a loop's calls, with those that are off.
+func (ed *LoopEditor) RowsOf(loop view.Loop) loopedit.Rows { return ed.Rows.Of(loop) }
 
 // HoldRows keeps a call in the row that it has in a drawn frame. It ignores other items.
-func (m *Model) HoldRows(f *frame.Frame, call frame.Item) {
+func (ed *LoopEditor) HoldRows(m *Model, f *frame.Frame, call frame.Item) {
 	i := slices.IndexFunc(f.HitAreas, func(a frame.HitArea) bool { return a.Item == call && !a.Rect.Empty() })
 	if i < 0 || CallOf(call) == view.NoStage {
 		return
 	}
 	loop, _ := givenLoop(&m.Viewer)
-	m.Editor.Top = f.HitAreas[i].Rect.Y
-	for _, s := range m.LoopRows(loop) {
+	ed.Top = f.HitAreas[i].Rect.Y
+	for _, s := range ed.RowsOf(loop) {
 		for line, last := nodecode.Find().Of(s); line <= last; line++ {
 			if uint64(line) == call.Number {
 				return
 			}
-			m.Editor.Top--
+			ed.Top--
 		}
 	}
 }
 
-// loopHints returns the keys with which the bottom line begins while the user changes the loop, or watches its harm.
-func (m *Model) loopHints() (hints []frame.Hint) {
-	if m.ShowsHarm() {
+// hints returns the keys with which the bottom line begins while the user changes the loop, or watches its harm.
+func (ed *LoopEditor) hints(m *Model) (hints []frame.Hint) {
+	if m.Finding.ShowsHarm(m) {
 		return []frame.Hint{m.Keys.HintFor(keyaction.Leave, m.Within("key", "back to the loop"))}
 	}
-	if !m.HasLoopKeys() {
+	if !ed.HasKeys(m) {
 		return nil
 	}
-	if len(m.Hints(keyaction.SwitchCall)) == 0 {
-		return m.Hints(keyaction.WhatBreaks)
+	if len(m.Keys.Hints(m, keyaction.SwitchCall)) == 0 {
+		return m.Keys.Hints(m, keyaction.WhatBreaks)
 	}
-	return append(m.Hints(m.possibleChanges()...), m.Keys.HintFor(keyaction.Down, m.Within("key", "select")))
+	return append(m.Keys.Hints(m, ed.possibleChanges(m)...), m.Keys.HintFor(keyaction.Down, m.Within("key", "select")))
 }
 
 // possibleChanges returns the actions of loopKeys that do something with the selected line.
-func (m *Model) possibleChanges() []keyaction.ID {
+func (ed *LoopEditor) possibleChanges(m *Model) []keyaction.ID {
 	loop, s := EditedLoop(&m.Viewer), CallOf(m.Viewer.Item(frame.SourcePane))
 	if loop == nil || s == view.NoStage {
 		return []keyaction.ID{keyaction.WhatBreaks}
@@ -206,12 +212,12 @@ func (m *Model) possibleChanges() []keyaction.ID {
 	return actions
 }
 
-// loopButtons returns the buttons that replace these keys on a touch screen, nil for none. They stay while a command runs.
-func (m *Model) loopButtons() (all []Button) {
-	if m.ShowsHarm() {
+// buttons returns the buttons that replace these keys on a touch screen, nil for none. They stay while a command runs.
+func (ed *LoopEditor) buttons(m *Model) (all []Button) {
+	if m.Finding.ShowsHarm(m) {
 		return []Button{{keyaction.ChangeLoop.Name(), m.Within("key", "back to the loop")}}
 	}
-	if !m.HasLoopKeys() || !canChangeLoop(m) {
+	if !ed.HasKeys(m) || !canChangeLoop(m) {
 		return nil
 	}
 	for _, id := range loopActions {

@@ -202,7 +202,7 @@ func TestOnlyALabOffersToChangeTheLoop(t *testing.T) {
 		"recording": func(m *Model) { m.Viewer.ShowReport(&frame.Report{}); m.Viewer.SetPage(frame.ReadyPage) },
 	} {
 		m := open(t, 120, 36, "cluster", "settle").M
-		m.ShowLoop()
+		m.Editor.Show(m)
 		change(m)
 		offersNoLoop(t, m, name)
 	}
@@ -210,7 +210,7 @@ func TestOnlyALabOffersToChangeTheLoop(t *testing.T) {
 
 // offersNoLoop fails if the screen offers to change the loop. Only a program has the search.
 func offersNoLoop(t testing.TB, m *Model, name string) {
-	if m.HasLoopKeys() || EditedLoop(&m.Viewer) != nil || m.offersKey(keyaction.ChangeLoop) {
+	if m.Editor.HasKeys(m) || EditedLoop(&m.Viewer) != nil || m.Keys.offers(m, keyaction.ChangeLoop) {
 		t.Errorf("%s offers it", name)
 	}
 	if canSearch := !m.Keys.Row(keyaction.WhatBreaks).Impossible(m); canSearch != (name == "program") {
@@ -256,7 +256,7 @@ func TestABranchWithOtherStepsStaysAlthoughTheirNumberIsTheSame(t *testing.T) {
 	s := open(t, 120, 36, "cluster", "settle", "loop all send advance")
 	s.Press("M", "!", "P")
 	s.Do("goto newest", "undo")
-	for s.M.Viewer.Newest() < s.M.explored.End {
+	for s.M.Viewer.Newest() < s.M.Finding.run.End {
 		s.Do("note mine")
 	}
 	s.Press("esc")
@@ -268,7 +268,7 @@ func TestABranchWithOtherStepsStaysAlthoughTheirNumberIsTheSame(t *testing.T) {
 func TestWhatBreaksPlaysTheHarmOfABrokenRule(t *testing.T) {
 	s := open(t, 120, 36, "cluster", "settle", "violate send-before-save")
 	s.Press("M", "!")
-	if !s.M.ShowsHarm() || !s.M.Player.On() {
+	if !s.M.Finding.ShowsHarm(s.M) || !s.M.Player.On() {
 		t.Errorf("no harm plays:\n%s", s.M.View())
 	}
 }

@@ -77,12 +77,12 @@ func (s Shell) whyHinting(line command.Line) string {
 
 // isVote reports whether a key is a vote that the open box must not take.
 func (m *Model) isVote(k tea.KeyMsg) bool {
-	return m.AwaitsVote() && m.mode.Traits().ReadOnly && !m.isTyping() && m.IsAnswerKey(k, len(m.mode.Lesson().Question().Options))
+	return m.AwaitsVote() && m.mode.Traits().ReadOnly && !m.isTyping() && m.Keys.IsAnswerKey(k, len(m.mode.Lesson().Question().Options))
 }
 
 // IsAnswerKey reports whether a key chooses one of so many options.
-func (m *Model) IsAnswerKey(k tea.KeyMsg, options int) bool {
-	action := m.Keys.ActionIn(OnLesson, k)
+func (km *Keymap) IsAnswerKey(k tea.KeyMsg, options int) bool {
+	action := km.ActionIn(OnLesson, k)
 	for option := range options {
 		if action == keyaction.Answer(option+1) {
 			return true

@@ -45,7 +45,7 @@ func (d *Tool) crashesAtLine(m *screen.Model, line command.Line, further ...comm
 	}
 	m.Pause()
 	at, item := p.Line(), m.Viewer.Cursor(frame.SourcePane)
-	if m.SelectsIn(frame.SourcePane) && item.Kind == frame.Code && int(item.Number) != at.Line {
+	if screen.SelectsIn(&m.Viewer, frame.SourcePane) && item.Kind == frame.Code && int(item.Number) != at.Line {
 		place := view.Source{File: at.File, Line: int(item.Number)}
 		if at = p.Nearest(func(l *linelog.Line) bool { return l.Source == place }); at == nil {
 			m.Status.ShowError(m.F("no run of line %d is recorded on %v; :%s plans a crash for its next run",
@@ -159,7 +159,7 @@ func (d *Tool) showsDeath(m *screen.Model) bool { return d.shownWalk(m) != nil &
 func sayLoss(m *screen.Model, id view.NodeID) string {
 	for _, e := range m.Viewer.Step(m.Viewer.At()).Events {
 		if loss, isText := e.Subject.(*say.Text); isText && e.Kind == view.Crashed && e.Node == id {
-			return paint.Capitalize(m.AsSentence(m.Say(loss)))
+			return paint.Capitalize(screen.AsSentence(m.Language, m.Say(loss)))
 		}
 	}
 	return ""

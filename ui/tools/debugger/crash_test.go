@@ -45,7 +45,7 @@ func crashesAtABreakpoint(s *tester) {
 	s.Shows("c crash here")
 	s.Press("c")
 	s.showsCode("n2 has died before "+place+": this line has not run", "✗ if len(entry.Data) == 0", "R restart n2")
-	if !s.M.LosesWork() {
+	if !s.M.Work.WouldBeLost(s.M) {
 		s.T.Error("the new branch counts as saved")
 	}
 	s.Press("c", "u")
@@ -167,7 +167,7 @@ func pressRandomKey(s *tester, random *rand.Rand) (crashes int) {
 	size := [][2]int{{80, 24}, {120, 35}}[random.IntN(2)]
 	s.Resize(size[0], size[1])
 	pressed, walk := keys[random.IntN(len(keys))], s.debugger().shownWalk(s.M)
-	isAtLine := pressed == "c" && walk != nil && !s.M.SelectsIn(frame.SourcePane) && len(s.M.Viewer.State().Branches) < 20
+	isAtLine := pressed == "c" && walk != nil && !screen.SelectsIn(&s.M.Viewer, frame.SourcePane) && len(s.M.Viewer.State().Branches) < 20
 	s.Press(strings.Split(pressed, ",")...)
 	_ = s.M.View()
 	s.M.Overlay = nil

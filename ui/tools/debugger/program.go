@@ -63,7 +63,7 @@ func (p *programMode) Start(m *screen.Model, lines []string) {
 	d.supplyTourKeys(m)
 	m.Keys.Bind(keyaction.Copy, d.copyRecorded)
 	m.Begin(lines[0], func(screen.Outcome) {
-		m.MarkAllSaved()
+		m.Work.MarkAllSaved(m)
 		p.Welcome(m)
 		greet(m)
 		if p.end != nil {
@@ -186,7 +186,7 @@ func (p *programMode) PlayNext(m *screen.Model) {
 		return
 	}
 	for left := m.Player.Steps(); left > 0 && m.Player.On() && !m.Busy(); left-- {
-		m.PlayOn(1)
+		m.Player.PlayOn(m, 1)
 		p.stopAtTrouble(m)
 	}
 }
@@ -203,7 +203,7 @@ func (p *programMode) stopAtTrouble(m *screen.Model) {
 	}
 	p.seenLab, p.seenAt = m.Viewer.Lab(), m.Viewer.At()
 	id, text := troubleSince(m, first)
-	if id == 0 || m.ShowsFinding() { // its narrator tells the trouble, and plays on to the harm
+	if id == 0 || m.Finding.IsShown(m) { // its narrator tells the trouble, and plays on to the harm
 		return
 	}
 	m.Pause()

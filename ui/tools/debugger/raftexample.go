@@ -118,7 +118,7 @@ func fillsForSnapshot(m *screen.Model, line command.Line) bool {
 
 // fillUntilSnapshot proposes entries until a node has a snapshot. One undo takes back its commands.
 func fillUntilSnapshot(m *screen.Model, id view.NodeID) {
-	if o := m.SnapshotObstacle(id); o.Exists() {
+	if o := screen.SnapshotObstacle(&m.Viewer, id); o.Exists() {
 		m.Status.ShowError(m.Status.Join(m.Say(o.Why), m.Remedy(o)))
 		return
 	}

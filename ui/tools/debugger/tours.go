@@ -51,8 +51,10 @@ type tourRun struct {
 // close ends the tour. Its cluster stays.
 func (r *tourRun) close() { *r = tourRun{} }
 
+// ToursTitle is the heading of the tours.
 const ToursTitle say.Word = "tours of raftexample"
 
+// TourItems returns an item for each tour.
 func (d *Tool) TourItems(m *screen.Model) (items []screen.Item) {
 	for i := range lineTours {
 		t := &lineTours[i]
@@ -77,7 +79,7 @@ func (d *Tool) startTour(m *screen.Model, t *lineTour) {
 		return
 	}
 	m.Pause()
-	hadWork := m.HasWork()
+	hadWork := m.Work.Exists(m)
 	run := func(lines []string, then func()) {
 		m.RunLines(screen.ReadLines(lines...), !hadWork, func(screen.Outcome) { then() }, session.WithoutOutput, session.WithoutBreakpoints)
 	}
@@ -223,6 +225,6 @@ func (d *Tool) tourHints(m *screen.Model) []frame.Hint {
 	if m.Viewer.IsInExact() || m.Viewer.HasSelected() || d.walk.line.IsFatal {
 		return append([]frame.Hint{next, previous}, d.walkHints(m)...)
 	}
-	return slices.Concat([]frame.Hint{next}, m.Hints(keyaction.NextLine, keyaction.StepOver, keyaction.StepOut),
-		[]frame.Hint{m.Keys.HintFor(keyaction.Crash, m.T("crash here")), previous}, m.Hints(keyaction.PreviousLine))
+	return slices.Concat([]frame.Hint{next}, m.Keys.Hints(m, keyaction.NextLine, keyaction.StepOver, keyaction.StepOut),
+		[]frame.Hint{m.Keys.HintFor(keyaction.Crash, m.T("crash here")), previous}, m.Keys.Hints(m, keyaction.PreviousLine))
 }

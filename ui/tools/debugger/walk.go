@@ -165,7 +165,7 @@ func (d *Tool) tellLine(m *screen.Model, lead string) {
 
 // leaveWalk deselects the line, or else returns to the loop. That is after the step, so its mark can stand on a later line.
 func (d *Tool) leaveWalk(m *screen.Model) {
-	if m.SelectsIn(frame.SourcePane) {
+	if screen.SelectsIn(&m.Viewer, frame.SourcePane) {
 		m.Viewer.Deselect(frame.SourcePane)
 		return
 	}
@@ -355,19 +355,19 @@ func (d *Tool) followSend(m *screen.Model) {
 func (d *Tool) walkHints(m *screen.Model) []frame.Hint {
 	leave, stop := m.Keys.HintFor(keyaction.Leave, m.Within("key", "loop")), m.Keys.HintFor(keyaction.Breakpoint, m.T("break here"))
 	if m.Viewer.IsInExact() {
-		return m.Hints(keyaction.NextLine, keyaction.PreviousLine, keyaction.StepOver, keyaction.StepOut, keyaction.Inspect)
+		return m.Keys.Hints(m, keyaction.NextLine, keyaction.PreviousLine, keyaction.StepOver, keyaction.StepOut, keyaction.Inspect)
 	}
 	if m.Viewer.HasSelected() {
 		leave.Does = m.Within("key", "back")
-		return slices.Concat([]frame.Hint{m.Keys.HintFor(keyaction.Inspect, m.Within("key", "go there")), stop}, m.Hints(keyaction.NextLine, keyaction.Calls), []frame.Hint{leave})
+		return slices.Concat([]frame.Hint{m.Keys.HintFor(keyaction.Inspect, m.Within("key", "go there")), stop}, m.Keys.Hints(m, keyaction.NextLine, keyaction.Calls), []frame.Hint{leave})
 	}
 	if d.walk.line.IsFatal && !m.Viewer.Past() {
-		return append(m.Hints(keyaction.Restart, keyaction.Undo, keyaction.PreviousLine, keyaction.Calls), leave)
+		return append(m.Keys.Hints(m, keyaction.Restart, keyaction.Undo, keyaction.PreviousLine, keyaction.Calls), leave)
 	}
-	keys := slices.Concat(m.Hints(keyaction.NextLine, keyaction.PreviousLine), []frame.Hint{m.Keys.HintFor(keyaction.Crash, m.T("crash here"))},
-		m.Hints(keyaction.StepOver, keyaction.Calls))
+	keys := slices.Concat(m.Keys.Hints(m, keyaction.NextLine, keyaction.PreviousLine), []frame.Hint{m.Keys.HintFor(keyaction.Crash, m.T("crash here"))},
+		m.Keys.Hints(m, keyaction.StepOver, keyaction.Calls))
 	if d.otherEnd(m) != nil {
-		return append(slices.Insert(keys, 1, m.Hints(keyaction.FollowSend)...), leave)
+		return append(slices.Insert(keys, 1, m.Keys.Hints(m, keyaction.FollowSend)...), leave)
 	}
 	return append(keys, stop, leave)
 }

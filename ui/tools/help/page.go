@@ -159,7 +159,7 @@ func newHelpPage(m *screen.Model, width int) *helpPage {
 // addNow adds what is selected, and the keys that are useful now. The bottom line has the first of them.
 func (h *helpPage) addNow(m *screen.Model) {
 	f := m.Drawn()
-	hints, _ := m.UsefulKeys()
+	hints, _ := m.Keys.UsefulKeys(m)
 	if d := inspect.Describe(f, m.Viewer.Cursor(f.Focus)); d != nil {
 		h.title(m.Say(d.Title))
 		h.listTopic(m.F("selected now: %s", m.Say(d.Title)))

@@ -65,7 +65,7 @@ func open(m *screen.Model) {
 	if m.Home != nil {
 		return
 	}
-	m.PauseLab()
+	m.Player.PauseLab(m)
 	h := &homeScreen{}
 	h.Items = h.items
 	m.Home = &screen.Cover{Home: h, Menu: &h.Menu, Status: m.Status.Current()}

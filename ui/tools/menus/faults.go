@@ -67,7 +67,7 @@ func groupedFaultsOf(m *screen.Model, id view.NodeID) []screen.Item {
 		{Key: "a", Does: m.F("crash %v before a stage", id), Line: "crash " + word + " at ", Complete: true, Endings: stages, Disabled: down, OnNode: true},
 		{Key: "w", Does: m.F("cut the power of %v's machine", id), Line: "crash " + word + " power", Disabled: down, OnNode: true},
 		{Key: "e", Does: m.F("empty %v's disk", id), Line: "wipe " + word, Disabled: up, OnNode: true},
-		unlessObstacle(m, m.SnapshotObstacle(id), screen.Item{Key: "s", Does: m.F("snapshot and compact %v", id), Line: "snapshot " + word, Disabled: down, OnNode: true}),
+		unlessObstacle(m, screen.SnapshotObstacle(&m.Viewer, id), screen.Item{Key: "s", Does: m.F("snapshot and compact %v", id), Line: "snapshot " + word, Disabled: down, OnNode: true}),
 		{Key: "K", Does: m.F("restart %v with its store on disk", id), Line: "restart " + word + " applied=", Complete: true, Endings: appliedIndexes(n), Disabled: cmp.Or(realTime, up), OnNode: true},
 		{Key: "d", Does: m.F("make %v's disk fail in a stage", id), Line: "fail-disk " + word + " at ", Complete: true, Endings: writing, Disabled: down, OnNode: true},
 		{Key: "D", Does: m.F("make %v's disk slow", id), Line: "slow-disk " + word + " ", Complete: true, Endings: append(slices.Clip(tickCounts), "0"), Disabled: realTime, OnNode: true},

@@ -60,7 +60,7 @@ func openNodeMenu(title say.Word, items func(m *screen.Model) []screen.Item) scr
 
 // possibleItems leaves out the items that do not work with the user's program. The others offer their usual arguments.
 func possibleItems(m *screen.Model, items []screen.Item) []screen.Item {
-	items = slices.DeleteFunc(items, func(it screen.Item) bool { return !m.WorksHere(it.Command()) })
+	items = slices.DeleteFunc(items, func(it screen.Item) bool { return !screen.WorksHere(&m.Viewer, it.Command()) })
 	for i, it := range items {
 		if it.Endings != nil || it.GroupLine != nil {
 			items[i].Act = func(m *screen.Model) { withArguments(m, it).Act(m) }

@@ -56,7 +56,7 @@ func submenu(m *screen.Model, title string, items ...screen.Item) screen.Item {
 	items = slices.DeleteFunc(items, func(it screen.Item) bool { return it.Disabled != "" || m.Mode().WhyForbidden(m, it.Line) != "" })
 	return screen.Item{Does: title + " …", Disabled: screen.Unless(len(items) > 0, m.T("nothing can be done here now")), Act: func(m *screen.Model) {
 		target := m.Viewer.Selected() // of the items
-		m.PauseLab()
+		m.Player.PauseLab(m)
 		m.Viewer.SelectNode(target)
 		m.OpenMenu(screen.Menu{Title: title, Items: func(*screen.Model) []screen.Item { return items }})
 	}}
@@ -149,7 +149,7 @@ func nodeItem(m *screen.Model, b *screen.Binding, id view.NodeID) screen.Item {
 	case keyaction.Get:
 		it = readMenu(m, id)
 	case keyaction.Snapshot:
-		it = unlessObstacle(m, m.SnapshotObstacle(id), it)
+		it = unlessObstacle(m, screen.SnapshotObstacle(&m.Viewer, id), it)
 	}
 	return it.DisabledBy(screen.Unless(v.Node(id).Up, m.T("nothing can be done here now")))
 }

@@ -374,7 +374,7 @@ func announceRequest(m *screen.Model, method string, out screen.Outcome) {
 		return
 	}
 	text := m.F("A %s has arrived over HTTP.", method)
-	switch value := m.ReadValue(out); {
+	switch value := out.ReadValue(m); {
 	case value != "":
 		text = m.F("A %s has arrived over HTTP: %s.", method, value)
 	case !m.Viewer.Playing():

@@ -53,8 +53,10 @@ func (t Target) formatURL(path any) string {
 	return url
 }
 
+// FormatPut returns the line of curl that puts a key.
 func (t Target) FormatPut() string { return "curl -L " + t.formatURL("my-key") + " -XPUT -d hello" }
 
+// Requests returns a PUT, a GET, a POST and a DELETE.
 func (t Target) Requests() []Request {
 	return []Request{
 		{say.Word("PUT writes a key:"), t.FormatPut()},
@@ -121,6 +123,7 @@ func dialAddress(listening string) string {
 // MayListen reports whether the user may open ports on this machine.
 func MayListen(m *screen.Model) bool { return !screen.InPage && m.Role().Rights().Files }
 
+// CurlTitle names the item of the home screen.
 const CurlTitle say.Word = "Put a key with curl"
 
 // HomeItems returns the item of the home screen that leads to a lab with a REST API, or none.

@@ -58,11 +58,11 @@ func askWhatBreaks(m *screen.Model) {
 		case out.Err != nil:
 			m.Fail(out, 0)
 		case answer.Harm != nil:
-			m.PlayStory(answer, from)
+			m.Finding.PlayStory(m, answer, from)
 		case answer.IsPutOff:
 			showAnswer(m, m.T("Nothing found that this task asks for. The loop has another mistake, which comes later."))
 		case answer.Breach != nil:
-			showAnswer(m, m.AfterMistake(answer, breachText(m, answer)))
+			showAnswer(m, screen.AfterMistake(m.Language, answer, breachText(m, answer)))
 		default:
 			showAnswer(m, m.F("Nothing found: %d runs with random faults had no harm, and no breach of the Ready contract. This is no proof.", answer.Runs))
 		}
@@ -114,7 +114,7 @@ func (p *wayPager) Show(m *screen.Model, f *frame.Frame) {
 // play runs the lines, and then shows their steps one by one.
 func (p *wayPager) play(m *screen.Model, lines []string) {
 	m.RunThrough(lines, func() {
-		m.PlayRun(&screen.FoundRun{
+		m.Finding.PlayRun(m, &screen.FoundRun{
 			Lab: m.Viewer.Lab(), Begin: p.way.From, End: m.Viewer.At(),
 			Opening: m.T("The script plays on a new branch."), Result: m.F("Now %s holds", p.way.Condition),
 		})
