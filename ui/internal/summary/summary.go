@@ -7,7 +7,10 @@ import (
 	"slices"
 	"sort"
 
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
 	"raftviz/cluster"
+	"raftviz/cluster/explain/moment"
 	"raftviz/cluster/explain/readylist"
 	"raftviz/cluster/explain/why"
 	"raftviz/cluster/view"
@@ -234,4 +237,150 @@ func (s *Summary) forget(oldest int) {
 	// A busy cluster has 100,000 operations, so they stay in their array.
 	s.Operations = slices.DeleteFunc(s.Operations, func(o Operation) bool { return o.Asked < oldest && o.Fate != Pending })
 	maps.DeleteFunc(s.putSteps, func(id uint64, step int) bool { return step < oldest && s.put(id) == nil })
+}
+
+// marks has the steps with important moments.
+type marks struct {
+	// steps has a sorted list for each kind, with each step only once.
+	steps  [moment.Kinds][]int
+	finder moment.Finder
+}
+
+// add adds the step if the event is an important moment.
+func (m *marks) add(step int, e *view.Event) {
+	k, ok := m.finder.Kind(step, e)
+	if n := len(m.steps[k]); ok && (n == 0 || m.steps[k][n-1] != step) {
+		m.steps[k] = append(m.steps[k], step)
+	}
+}
+
+// Next searches from step on for a moment of that kind, and returns the number of its step. ok is
+// false if there is none.
+func (s *Summary) Next(k moment.Kind, step int) (at int, ok bool) {
+	steps := s.marks.steps[k]
+	i, _ := slices.BinarySearch(steps, step)
+	if i == len(steps) {
+		return 0, false
+	}
+	return steps[i], true
+}
+
+// Last returns the last step up to `step` with a moment of that kind. ok is false if there is none.
+func (s *Summary) Last(k moment.Kind, step int) (at int, ok bool) {
+	i, _ := slices.BinarySearch(s.marks.steps[k], step+1)
+	if i == 0 {
+		return 0, false
+	}
+	return s.marks.steps[k][i-1], true
+}
+
+// Count returns how many of the steps from..to-1 have a moment of that kind.
+func (s *Summary) Count(k moment.Kind, from, to int) int {
+	i, _ := slices.BinarySearch(s.marks.steps[k], from)
+	j, _ := slices.BinarySearch(s.marks.steps[k], to)
+	return j - i
+}
+
+// addComparison adds the comparison that a step has ended, if it has found a wrong answer.
+func (s *Summary) addComparison(step *view.Step) {
+	if step.Timing == nil {
+		return
+	}
+	if c := step.Timing.Compared; c != nil && c.Step == step.Step && c.FirstWrong() != nil {
+		s.failed = append(s.failed, c)
+	}
+}
+
+// DisputedBy returns the first comparison up to a step that has got the answer of a get or a read too, from the same node,
+// and disputes it. It returns nil for none.
+func (s *Summary) DisputedBy(o *Operation, step int) *view.Comparison {
+	if o.Kind == view.PutRequest || o.FateAt(step) != Acknowledged {
+		return nil
+	}
+	for _, c := range s.failed {
+		disputes := func(row view.ComparedRow) bool { return row.Key == o.Key && isDisputed(c, &row, o) }
+		if c.Step <= step && slices.ContainsFunc(c.Rows, disputes) && !s.hasPutBetween(o.Key, o.applied, c.Applied) {
+			return c
+		}
+	}
+	return nil
+}
+
+// IsDisputed is DisputedBy for the event that answers a request.
+func (s *Summary) IsDisputed(e *view.Event, step int) bool {
+	if len(s.failed) == 0 || e.Kind != view.Got && e.Kind != view.Acknowledged {
+		return false
+	}
+	r := e.Subject.(*view.Request)
+	i, ok := s.Find(r.Step, r.ID)
+	return ok && s.DisputedBy(&s.Operations[i], step) != nil
+}
+
+func isDisputed(c *view.Comparison, row *view.ComparedRow, o *Operation) bool {
+	i := slices.Index(c.Nodes, o.Node)
+	if i < 0 || !row.Disputes(c.Nodes, o.Node) {
+		return false
+	}
+	answer := row.Answers[i]
+	return answer.ShowsStore() && answer.HasValue() == o.Found && (!o.Found || answer.Body == o.Value)
+}
+
+// hasPutBetween reports whether a put of a key is committed after one of two indexes, and up to the other.
+func (s *Summary) hasPutBetween(key string, a, b uint64) bool {
+	return a != b && slices.ContainsFunc(s.Operations, func(put Operation) bool {
+		isCommitted := put.Kind == view.PutRequest && put.Committed > 0
+		return isCommitted && put.Key == key && put.Index > min(a, b) && put.Index <= max(a, b)
+	})
+}
+
+// removals has the members whose removal a node has applied between its last start and a step.
+type removals struct {
+	at      int
+	members []view.NodeID
+}
+
+func (r removals) step() int { return r.at }
+
+// RemovedBy returns the members whose removal a node has applied as an entry, between its last start and a step. The
+// caller must not change them.
+func (s *Summary) RemovedBy(node view.NodeID, step int) []view.NodeID {
+	return last(s.removals[node], step).members
+}
+
+// addRemovals notes an event that changes the result of RemovedBy.
+func (s *Summary) addRemovals(step int, e *view.Event) {
+	if e.Kind != view.Started && e.Kind != view.ConfigChanged {
+		return
+	}
+	before, now := s.RemovedBy(e.Node, step), removals{at: step}
+	if e.Kind == view.ConfigChanged {
+		now.members = slices.Concat(before, removedIn(e))
+		slices.Sort(now.members)
+		now.members = slices.Compact(now.members)
+	}
+	if slices.Equal(before, now.members) {
+		return
+	}
+	if s.removals == nil {
+		s.removals = map[view.NodeID][]removals{}
+	}
+	s.removals[e.Node] = append(s.removals[e.Node], now)
+}
+
+// removedIn returns the members that the entry of an event removes. An event from a log has no entry.
+func removedIn(e *view.Event) (members []view.NodeID) {
+	entry, ok := e.Subject.(*raftpb.Entry)
+	if !ok {
+		return nil
+	}
+	change, err := view.DecodeConfChange(entry)
+	if err != nil {
+		return nil
+	}
+	for _, c := range change.AsV2().Changes {
+		if c.Type == raftpb.ConfChangeRemoveNode {
+			members = append(members, view.NodeID(c.NodeID))
+		}
+	}
+	return members
 }

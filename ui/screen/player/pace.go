@@ -265,3 +265,74 @@ func readyOf(before, s *view.Step) *view.Ready {
 	}
 	return nil
 }
+
+// Picture is a step, and the part of its motion that is left. It is shown for MotionFrame.
+type Picture struct {
+	Step   int
+	Motion float64
+}
+
+// transitTimes are the allowances of a transit. The way from one Ready to the next usually takes less than a second.
+var transitTimes = [interests]allowance{
+	idle:     {usual: 15 * time.Millisecond, most: 200 * time.Millisecond},
+	beat:     {usual: 30 * time.Millisecond, most: 200 * time.Millisecond},
+	routine:  {usual: 70 * time.Millisecond, most: 400 * time.Millisecond},
+	moving:   {usual: 240 * time.Millisecond, most: time.Second},
+	event:    {usual: 240 * time.Millisecond, most: time.Second},
+	decisive: {usual: 240 * time.Millisecond, most: time.Second},
+}
+
+// Transit returns the pictures that quickly show the steps between from and to, without these two.
+func Transit(read func(step int) *view.Step, from, to int, speed Speed) (pictures []Picture) {
+	steps, counts := Subject{}.interestsOf(read, from, to)
+	var due time.Duration // short steps share a picture
+	for i, in := range steps {
+		due += transitTimes[in].ofOne(counts[in]) * time.Duration(Normal) / time.Duration(speed)
+		all := int(due / MotionFrame)
+		due %= MotionFrame
+		for left := all - 1; left >= 0; left-- {
+			pictures = append(pictures, Picture{Step: from + 1 + i, Motion: float64(left) / float64(all)})
+		}
+	}
+	return pictures
+}
+
+// MotionFrame is the time between two pictures of a motion.
+const MotionFrame = time.Second / 30
+
+// Numbers of pictures in a motion. Fewer than minPictures would only flicker.
+const minPictures, maxPictures = 4, 10
+
+// Motion counts the pictures in which the things that a step has moved go to their places. The zero value is still.
+type Motion struct {
+	left, all int
+	// waits is set while a timer for the next picture runs.
+	waits bool
+}
+
+// Start begins the motion of a step that is shown for the given time. If this is too short, nothing moves.
+func (m *Motion) Start(shownFor time.Duration) { m.StartSeries(shownFor, 1) }
+
+// StartSeries works like Start, for a step in which several things move one after another.
+func (m *Motion) StartSeries(shownFor time.Duration, things int) {
+	m.all = min(int(shownFor*3/4/MotionFrame), things*maxPictures)
+	if m.left = m.all; m.all < minPictures {
+		m.Stop()
+	}
+}
+
+// Stop puts all things at their places.
+func (m *Motion) Stop() { m.left = 0 }
+
+// Left returns the part of the way that is left, from 1 to 0.
+func (m *Motion) Left() float64 { return float64(m.left) / float64(m.all+1) }
+
+// NeedsTimer reports whether the caller must start a timer, which calls Next after MotionFrame.
+func (m *Motion) NeedsTimer() bool {
+	needs := m.left > 0 && !m.waits
+	m.waits = m.waits || needs
+	return needs
+}
+
+// Next goes to the next picture.
+func (m *Motion) Next() { m.left, m.waits = max(m.left-1, 0), false }

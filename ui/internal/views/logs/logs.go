@@ -3,7 +3,9 @@
 package logs
 
 import (
+	"slices"
 	"strconv"
+	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
@@ -222,4 +224,136 @@ func carriedBy(m *view.Message) (first, last uint64) {
 		return m.Snapshot.Index, m.Snapshot.Index
 	}
 	return 0, 0
+}
+
+// fold returns the indexes that share a row. A row ends wherever a mark or a sign of some log changes.
+func (s *sheet) fold(nodes []*view.Node) view.Folds {
+	v := s.f.View()
+	if !v.HasFill() {
+		return nil
+	}
+	ends := []uint64{s.held, v.Committed.Index}
+	for _, n := range nodes {
+		at := marksOf(s.f.View(), n, s.lead)
+		ends = append(ends, at[:]...)
+	}
+	for _, m := range v.Messages {
+		if first, last := carriedBy(m.Message); 0 < first && first <= last {
+			ends = append(ends, first-1, last)
+		}
+	}
+	return v.FoldLogs(nodes, ends...)
+}
+
+// rowOf returns the row that has an index. It is negative for an index before the first row.
+func (s *sheet) rowOf(index uint64) int { return int(s.folds.Row(index)) - int(s.first) }
+
+// indexesIn returns the indexes of a row.
+func (s *sheet) indexesIn(row int) view.Span { return s.folds.In(s.first + uint64(row)) }
+
+// endOfRow returns the last index in the row of an index.
+func (s *sheet) endOfRow(index uint64) uint64 { return s.folds.Around(index).Last }
+
+// widestIndex returns the width of the widest label of a row.
+func (s *sheet) widestIndex() int {
+	width := len(strconv.FormatUint(s.last, 10))
+	for _, span := range s.folds {
+		if span.Last <= s.last {
+			width = max(width, grid.Width(span.String()))
+		}
+	}
+	return width
+}
+
+// wall is the sign between two groups of a partition. A slash would look like a part of term/index here.
+const wall = "║"
+
+// groupOf returns the number of a node's group in a partition. It is 0 for the nodes in no group, which are together.
+func (s *sheet) groupOf(id view.NodeID) int {
+	links := s.f.View().Links
+	if links == nil {
+		return 0
+	}
+	return 1 + slices.IndexFunc(links.Groups, func(g []view.NodeID) bool { return slices.Contains(g, id) })
+}
+
+// drawWalls draws a wall over the whole canvas between two neighbouring columns that a partition separates.
+func (s *sheet) drawWalls(c grid.Canvas) {
+	for i, col := range s.columns[1:] {
+		if s.groupOf(s.columns[i].ID) == s.groupOf(col.ID) {
+			continue
+		}
+		for y := range c.H() {
+			c.Text(col.x-1, y, paint.Warn, wall)
+		}
+	}
+}
+
+// partition returns the groups of a partition for the title: "partition: n1 n3 ║ n2". The walls alone do not say that
+// n1 and n3 are together. It returns nil if there is no partition.
+func (s *sheet) partition() []paint.Piece {
+	var numbers []int
+	var groups []string
+	for _, col := range s.columns {
+		if i := slices.Index(numbers, s.groupOf(col.ID)); i >= 0 {
+			groups[i] += " " + s.f.Node(col.ID)
+		} else {
+			numbers, groups = append(numbers, s.groupOf(col.ID)), append(groups, s.f.Node(col.ID))
+		}
+	}
+	if len(groups) < 2 {
+		return nil
+	}
+	return []paint.Piece{paint.Plain("  "), paint.In(paint.Warn, s.f.F("partition: %s", strings.Join(groups, " "+wall+" ")))}
+}
+
+// key returns the meaning of each sign at the indexes from..to-1, the most important first. Each begins with two blanks.
+func (s *sheet) key(from, to uint64) (groups [][]paint.Piece) {
+	add := func(has func(col *column, i uint64) bool, meaning ...paint.Piece) {
+		if s.anyCell(from, to, has) {
+			groups = append(groups, append([]paint.Piece{paint.Plain("  ")}, meaning...))
+		}
+	}
+	addMark := func(has func(col *column, i uint64) bool, m mark) { add(has, paint.In(m.style, s.f.Say(m.word))) }
+	left, right := notate.Brackets(s.f)
+	add(func(col *column, i uint64) bool { return col.Log.Entry(i) != nil && i <= col.Commit },
+		paint.In(paint.Faint, "▐"), paint.In(paint.Shaded, s.f.T("known as committed")), paint.In(paint.Faint, "▌"))
+	addMark(s.hasConflict, conflict)
+	addMark(s.isHeldBack, heldBack)
+	add(func(col *column, i uint64) bool { return col.Log.Entry(i) != nil && i > col.Commit },
+		paint.Label(left), paint.Label(s.f.T("not known as committed")), paint.Label(right))
+	addMark(func(col *column, i uint64) bool { return s.arriving[place{col.ID, i}] != nil }, coming)
+	add(func(col *column, i uint64) bool { return i < col.Log.First() }, paint.In(paint.Faint, s.f.T("░ compacted")))
+	add(func(col *column, i uint64) bool { return i > col.Log.Last() }, paint.In(paint.Faint, s.f.T("· missing")))
+	return groups
+}
+
+// drawKey draws as much of the key as fits in a row, and returns the rest.
+func drawKey(row grid.Canvas, groups [][]paint.Piece) (rest [][]paint.Piece) {
+	for x := 1; len(groups) > 0 && x+paint.Width(groups[0]) < row.W(); groups = groups[1:] {
+		x = paint.Write(row, x, 0, row.W(), groups[0]...)
+	}
+	return groups
+}
+
+// fitKeyInHeading returns as much of the key as fits beside a title in a heading of that width.
+func fitKeyInHeading(width int, title []paint.Piece, groups [][]paint.Piece) []paint.Piece {
+	if len(groups) == 0 {
+		return nil
+	}
+	groups = slices.Concat([][]paint.Piece{groups[0][1:]}, groups[1:]) // without the blanks before it
+	return paint.Beside(width, title, paint.Fitting(width-paint.Width(title)-9, groups...)...)
+}
+
+// anyCell reports whether a condition holds for one of the indexes from..to-1 of a known log.
+func (s *sheet) anyCell(from, to uint64, holds func(col *column, i uint64) bool) bool {
+	for k := range s.columns {
+		col := &s.columns[k]
+		for i := s.endOfRow(from); i < to && !col.Unknown.Has(view.FactLog); i = s.endOfRow(i + 1) {
+			if holds(col, i) {
+				return true
+			}
+		}
+	}
+	return false
 }
