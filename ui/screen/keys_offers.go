@@ -199,7 +199,7 @@ func WhyBusy(m *Model) string {
 // be changed only at its newest step.
 func WhyNoChange(m *Model) string { return cmp.Or(whyUnchangeable(m), WhyBusy(m)) }
 
-// whyNoPut is whyNoChange for the form of a put, whose command can wait for the keys before it.
+// whyNoPut is WhyNoChange for the form of a put, whose command can wait for the keys before it.
 func whyNoPut(m *Model) string { return cmp.Or(whyUnchangeable(m), whyBusyWithOther(m)) }
 
 // whyUnchangeable returns why no command can change the cluster at the shown step, "" if one can.

@@ -45,7 +45,7 @@ type Item struct {
 	// Line is the command. If complete is set, it is only the beginning, and the prompt opens.
 	Line     string
 	Complete bool
-	// Endings are the usual ends of a line that is not complete, and groupLine makes it from some nodes.
+	// Endings are the usual ends of a line that is not complete, and GroupLine makes it from some nodes.
 	Endings   []string
 	GroupLine GroupLine
 	// Act is what the item does instead of using line. It is nil for most items.

@@ -79,7 +79,7 @@ type modePlaying interface {
 	Stay(m *Model) time.Duration
 	// News returns the step whose events an empty status row names, 0 for none.
 	News(m *Model) int
-	// Tell says what happens at the shown step: see Model.tell.
+	// Tell says what happens at the shown step: see Model.Tell.
 	Tell(m *Model, before int)
 }
 

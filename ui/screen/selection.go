@@ -228,7 +228,7 @@ func refusal(v *viewer.Viewer, out Outcome) *view.Event {
 // selectedMessage returns the number of the selected message, 0 for none.
 func selectedMessage(v *viewer.Viewer) int { return int(v.Item(frame.MessagesPane).Number) }
 
-// targetOfRestart is nodeToRestart for the key itself. No advice names a removed node, but a user can select one if no member is down.
+// targetOfRestart is NodeToRestart for the key itself. No advice names a removed node, but a user can select one if no member is down.
 func targetOfRestart(v *viewer.Viewer) (id view.NodeID, isClear bool) {
 	down := v.View().Where(func(n *view.Node) bool { return n.Down() && !n.Starting() && !n.Remote })
 	if id, isClear = NodeToRestart(v); id != 0 || len(down) == 0 {

@@ -8,6 +8,7 @@ import (
 	"raftviz/ui/screen/cmdrunner"
 )
 
+// WithLab locks the engine as a command does. The lookup must return an empty result at once.
 func TestALookupDoesNotWaitForACommand(t *testing.T) {
 	e := cmdrunner.New(session.New(""), func() {})
 	defer e.Close()
