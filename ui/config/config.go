@@ -7,12 +7,9 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"syscall"
-	"unicode"
-	"unicode/utf8"
 
 	"github.com/pelletier/go-toml/v2"
 	"github.com/pelletier/go-toml/v2/unstable"
@@ -194,25 +191,4 @@ func under(variable, folder, name string) string {
 		base = filepath.Join(home, folder)
 	}
 	return filepath.Join(base, "raftviz", name)
-}
-
-// spaceOrText matches a space of any kind, or a whole string or comment of TOML.
-var spaceOrText = regexp.MustCompile(`(?s)` + strings.Join([]string{
-	`\p{Zs}`,
-	`"""(?:[^\\]|\\.)*?"{3,5}`, // a string with several lines can end with two quotes of its own
-	`'''.*?'{3,5}`,
-	`"(?:[^"\\\n]|\\.)*"`,
-	`'[^'\n]*'`,
-	`#[^\n]*`,
-}, "|"))
-
-// withOrdinarySpaces replaces the no-break and wide spaces outside of strings, which TOML refuses. Text from a web page or
-// a Chinese keyboard has them. Each line keeps its number.
-func withOrdinarySpaces(toml []byte) []byte {
-	return spaceOrText.ReplaceAllFunc(toml, func(match []byte) []byte {
-		if first, _ := utf8.DecodeRune(match); unicode.Is(unicode.Zs, first) {
-			return []byte(" ")
-		}
-		return match
-	})
 }

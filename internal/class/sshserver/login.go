@@ -1,8 +1,6 @@
 package sshserver
 
 import (
-	"crypto/rand"
-	"crypto/subtle"
 	"errors"
 	"fmt"
 	"strings"
@@ -108,24 +106,3 @@ func (s *Server) askCode(ctx ssh.Context, ask gossh.KeyboardInteractiveChallenge
 	answers, err := ask("", "", []string{"code of the class: "}, []bool{true})
 	return err == nil && len(answers) == 1 && s.lobby.guess(loginOf(ctx), func() bool { return sameCode(answers[0], s.Code) })
 }
-
-// letters are the 32 letters of codes. No two of them look alike.
-const letters = "abcdefghijkmnpqrstuvwxyz23456789"
-
-// newCode returns a random code with n letters.
-func newCode(n int) string {
-	code := make([]byte, n)
-	_, _ = rand.Read(code) // it never returns an error
-	for i, b := range code {
-		code[i] = letters[int(b)%len(letters)]
-	}
-	return string(code)
-}
-
-// sameCode compares what a user has typed with a code.
-func sameCode(typed, code string) bool {
-	return subtle.ConstantTimeCompare([]byte(strings.ToLower(strings.TrimSpace(typed))), []byte(code)) == 1
-}
-
-// isCode reports whether newCode(n) can return a text.
-func isCode(text string, n int) bool { return len(text) == n && strings.Trim(text, letters) == "" }

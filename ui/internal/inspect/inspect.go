@@ -15,9 +15,6 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/caption/ticksummary"
-	"raftviz/ui/internal/code/examplestate"
-	"raftviz/ui/internal/code/raftexample"
 	"raftviz/ui/internal/glossary"
 	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/internal/views/ready"
@@ -298,80 +295,4 @@ func (d *Description) text() string {
 		b.WriteString("\n" + d.line + "\n")
 	}
 	return b.String()
-}
-
-// addTick adds what a tick has done to a node: the comparisons that raft has made, and its counters.
-func (d *Description) addTick(s *ticksummary.Summary, r *ticksummary.Row) {
-	for _, news := range s.News() {
-		if news.Node == r.Now.ID {
-			d.sentences = append(d.sentences, news.Text)
-		}
-	}
-	tick := group{title: say.New("tick %d", s.After.Tick)}
-	for _, comparison := range s.Comparisons(r) {
-		function := "tickElection"
-		if r.Ticked.Role == view.Leader {
-			function = "tickHeartbeat"
-		}
-		tick.add(function, comparison)
-	}
-	for _, change := range s.Changes(r) {
-		tick.add("", change.Text)
-	}
-	d.add(tick)
-	if !r.Was.Up || !r.Now.Up {
-		return
-	}
-	counters := group{title: say.Word("raft's counters, before and after")}
-	counters.add("electionElapsed", say.New("%d → %d", r.Was.ElectionElapsed, r.Now.ElectionElapsed), "electionElapsed")
-	counters.add("heartbeatElapsed", say.New("%d → %d", r.Was.HeartbeatElapsed, r.Now.HeartbeatElapsed), "heartbeatElapsed")
-	counters.add("randomizedElectionTimeout", say.New("%d → %d", r.Was.ElectionTimeout, r.Now.ElectionTimeout))
-	d.add(counters)
-}
-
-// describeIdentifier describes a name of raftexample. It has a value only if the inside of the item's node is known.
-func describeIdentifier(f *frame.Frame, item frame.Item) *Description {
-	id := raftexample.Find(item.Name)
-	if id == nil {
-		return nil
-	}
-	d := &Description{Title: id.Name, sentences: []any{id.Sentence(f.Language)}}
-	outline := raftexample.UsualOutline(id.Name)
-	g := group{title: "raftexample"}
-	if p := examplestate.At(f, f.At, item.Node); p != nil {
-		outline = p.Outline(id.Name)
-		if value := p.Value(id.Name); value != "" {
-			g.title = say.New("on %v at step %d", item.Node, f.At)
-			g.add(say.Word("value"), value)
-		}
-	}
-	if id.Writers != "" {
-		g.add(say.Word("written by"), id.Writers)
-		g.add(say.Word("read by"), id.Readers)
-	}
-	if id.Versions != "" {
-		g.add("etcd", id.Versions)
-	}
-	d.add(g, outlineGroup(f, outline))
-	for try := range strings.SplitSeq(id.Try, ", ") {
-		if command, ok := strings.CutPrefix(try, ":"); ok {
-			d.see = append(d.see, command)
-		}
-	}
-	return d
-}
-
-func outlineGroup(f *frame.Frame, o raftexample.Outline) group {
-	g := group{title: say.Word("outline")}
-	if o.Until != "" {
-		g.title = say.New("outline up to etcd %s", o.Until)
-	}
-	for _, line := range o.Lines {
-		text := f.Say(line.Says)
-		if line.Code != "" && text != "" {
-			text = ": " + text
-		}
-		g.add("", line.Code+text)
-	}
-	return g
 }

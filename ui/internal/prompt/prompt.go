@@ -2,22 +2,12 @@
 package prompt
 
 import (
-	"cmp"
-	"errors"
-	"io/fs"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
-	"github.com/charmbracelet/bubbles/key"
-	"github.com/charmbracelet/bubbles/textinput"
 	tea "github.com/charmbracelet/bubbletea"
 
-	"raftviz/cluster/disk"
 	"raftviz/ui/frame"
-	"raftviz/ui/grid"
 	"raftviz/ui/screen/keyaction"
 )
 
@@ -142,115 +132,4 @@ func (l *Line) recall(by int) {
 func LastWord(line string) (before, last string) {
 	i := strings.LastIndexAny(line, " \t") + 1
 	return line[:i], line[i:]
-}
-
-// NewInput returns an input with the cursor after the text.
-func NewInput(text string) textinput.Model {
-	in := textinput.New()
-	in.SetValue(text)
-	in.CursorEnd()
-	in.Focus()
-	return in
-}
-
-// Edited returns an input after a key. Deleting a word forwards at the last rune deletes that
-// rune, because textinput panics there (bubbles v1.0.0). textinput moves by runes, but a letter with its
-// marks or an emoji can have several. So Edited repeats a key until it has passed a whole sign.
-func Edited(in textinput.Model, k tea.KeyMsg) textinput.Model {
-	if key.Matches(k, in.KeyMap.DeleteWordForward) && in.Position() == len([]rune(in.Value()))-1 {
-		k = tea.KeyMsg{Type: tea.KeyDelete}
-	}
-	times := 1
-	if before, after := besideCursor(in); key.Matches(k, in.KeyMap.CharacterBackward, in.KeyMap.DeleteCharacterBackward) {
-		times = before
-	} else if key.Matches(k, in.KeyMap.CharacterForward, in.KeyMap.DeleteCharacterForward) {
-		times = after
-	}
-	for range times {
-		k.Runes = slices.Clone(k.Runes) // Update writes to them, and all programs of a process share those of the space key
-		in, _ = in.Update(k)
-	}
-	return in
-}
-
-// besideCursor returns the number of runes in the sign before the cursor, and in the sign after it. It is 0
-// at the ends of the text.
-func besideCursor(in textinput.Model) (before, after int) {
-	text, left := in.Value(), in.Position()
-	for text != "" {
-		sign, _ := grid.First(text)
-		text = text[len(sign):]
-		n := utf8.RuneCountInString(sign)
-		if left < n {
-			return cmp.Or(left, before), n - left
-		}
-		left -= n
-		before = n
-	}
-	return before, 0
-}
-
-// History has the lines that were typed at the prompt, oldest first. After an error, it stops using its file.
-type History struct {
-	lines []string
-	// file keeps the lines for the next run of the program. "" keeps none.
-	file string
-}
-
-// maxHistory is the number of lines that are kept.
-const maxHistory = 500
-
-// Load reads the lines of earlier runs. It cuts a long file to its last lines.
-func (h *History) Load(file string) (err error) {
-	defer h.check(&err)
-	h.file = file
-	data, err := os.ReadFile(file)
-	if file == "" || errors.Is(err, fs.ErrNotExist) {
-		return nil
-	}
-	h.lines = slices.DeleteFunc(strings.Split(string(data), "\n"), func(l string) bool { return l == "" })
-	if err != nil || len(h.lines) <= maxHistory {
-		return err
-	}
-	h.lines = h.lines[len(h.lines)-maxHistory:]
-	return disk.Replace(file, []byte(strings.Join(h.lines, "\n")+"\n"), 0o600)
-}
-
-// Add adds a line, also to the file. It does nothing if the last line is the same.
-func (h *History) Add(line string) (err error) {
-	defer h.check(&err)
-	if n := len(h.lines); n > 0 && h.lines[n-1] == line {
-		return nil
-	}
-	h.lines = append(h.lines, line)
-	h.lines = h.lines[max(len(h.lines)-maxHistory, 0):]
-	if h.file == "" {
-		return nil
-	}
-	if err := os.MkdirAll(filepath.Dir(h.file), 0o700); err != nil {
-		return err
-	}
-	f, err := os.OpenFile(h.file, os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o600)
-	if err != nil {
-		return err
-	}
-	_, err = f.WriteString(line + "\n")
-	return errors.Join(err, f.Close())
-}
-
-// beginningWith returns the lines that begin with a text, newest first, without repetitions.
-func (h *History) beginningWith(text string) []string {
-	var lines []string
-	for _, l := range slices.Backward(h.lines) {
-		if strings.HasPrefix(l, text) && !slices.Contains(lines, l) {
-			lines = append(lines, l)
-		}
-	}
-	return lines
-}
-
-func (h *History) check(err *error) {
-	if *err != nil {
-		h.file = ""
-	}
 }

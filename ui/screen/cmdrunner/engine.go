@@ -4,7 +4,6 @@ package cmdrunner
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"math"
@@ -288,73 +287,4 @@ func (e *Engine) WithLab(lab *cluster.Lab, look func()) {
 		defer lab.Unlock()
 		look()
 	}
-}
-
-// Copy has the commands of a guest's session. It is immutable.
-type Copy struct {
-	Shelf json.Marshaler
-	// Task is that of the session's attempt, nil for none.
-	Task *grade.Task
-}
-
-// Copy returns the guest's work after their last finished command, nil for none. It does not wait for a running command.
-func (e *Engine) Copy() *Copy { return e.copied.Load() }
-
-// copyWork is called after each command, because the next one can begin at once and run for a long time.
-func (e *Engine) copyWork() {
-	if on, ok := e.driver.(*session.Session); ok && on.Lab() != nil && !on.Lab().Recorded() {
-		e.copied.Store(&Copy{on.CopyShelf(maxShelvedBytes), e.task})
-	}
-}
-
-// Copy returns the shelved work.
-func (s *Shelved) Copy() *Copy { return &Copy{s.shelf, s.task} }
-
-// NewShelved is the reverse of Copy. on is a new session of the guest, and shelf comes from its ReadShelf.
-func NewShelved(on *session.Session, shelf *session.Shelf, task *grade.Task) *Shelved {
-	s := &Shelved{session: on, shelf: shelf, task: task}
-	if task != nil {
-		s.attempt = task.Resume(on, shelf)
-	}
-	return s
-}
-
-// BeginTask starts an attempt at the shown step. From then on, State.Task says how far it has come. The driver must be
-// a *session.Session.
-func (e *Engine) BeginTask(t *grade.Task) Outcome {
-	e.using.Lock()
-	defer e.using.Unlock()
-	return e.work(command.Line{Text: "fork", Spec: command.Find("fork")}, func() (_ say.Sayer, err error) {
-		e.task = t
-		e.attempt, err = t.Begin(e.driver.(*session.Session))
-		return nil, err
-	})
-}
-
-// NextMove searches for a move of the attempt that BeginTask has started. The move is "" if it finds none.
-func (e *Engine) NextMove() (move string, out Outcome) {
-	e.using.Lock()
-	defer e.using.Unlock()
-	out = e.work(command.Line{Text: "can", Spec: command.Find("can")}, func() (_ say.Sayer, err error) {
-		move, err = e.attempt.NextMove()
-		return nil, err
-	})
-	return move, out
-}
-
-// SetHeader sets the header of the files that "save" writes, nil for none. The engine adds the moves. It does not wait for
-// a command.
-func (e *Engine) SetHeader(h *grade.Header) { e.header.Store(h) }
-
-// passHeader gives the header to the session if a line saves it.
-func (e *Engine) passHeader(line command.Line) {
-	on, isSession := e.driver.(*session.Session)
-	if !isSession || e.header.Load() == nil || !line.Spec.Does(command.Saves) {
-		return
-	}
-	h := *e.header.Load()
-	if _, inAttempt := on.Moves(); inAttempt && e.attempt.Standing().Reached {
-		h.Moves = e.attempt.Standing().Moves
-	}
-	on.SetHeader(h.String())
 }

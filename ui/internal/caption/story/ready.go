@@ -4,14 +4,12 @@ import (
 	"cmp"
 	"slices"
 
-	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/explain/notation"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/internal/caption/membernews"
-	"raftviz/ui/internal/caption/ticksummary"
 	"raftviz/ui/internal/pane/notate"
 )
 
@@ -299,101 +297,4 @@ func (c caption) role() *say.Text {
 		return say.New("%v now follows %v.", n.ID, n.Lead)
 	}
 	return say.New("%v is a follower, and knows no leader.", c.node.ID)
-}
-
-// replay tells about committed entries that the node had applied before its restart.
-func (c caption) replay(entries []raftpb.Entry) *say.Text {
-	id, r, places := c.node.ID, c.node.Replay(), formatRange(entries)
-	if len(entries) == 1 {
-		places = notate.Position(entries[0].Term, entries[0].Index)
-	}
-	if r.KeepsStore {
-		return say.New("%v gets %s again, because Config.Applied is %d. It must skip what its store already has.", id, places, r.ConfigApplied)
-	}
-	again := say.New("%v gets %s again: its store was only in memory, and Config.Applied is 0.", id, places)
-	if _, lastChange := (notation.Writer{}).Survey(entries); lastChange > 0 {
-		return say.New("%s It must call ApplyConfChange again, as only a snapshot keeps the members.", again)
-	}
-	return again
-}
-
-// hasReadCommit reports whether the node has started with a commit index that covers an index. Without a Replay, only the first
-// Ready shows this: it has no HardState while the commit index is still the saved one.
-func (c caption) hasReadCommit(index uint64) bool {
-	if r := c.node.Replay(); r != nil {
-		return index <= r.Commit
-	}
-	return c.Number == 1 && raft.IsEmptyHardState(c.Hard)
-}
-
-// keptStore tells about a node that a step has started with its old store. It returns nil for other steps.
-func keptStore(s *view.Step) *say.Text {
-	for i := range s.Events {
-		switch e := &s.Events[i]; {
-		case e.Kind != view.KeptStore:
-		case e.Term != 0:
-			return say.New("%v has kept its store, but must load the newer snapshot at index %d into it. It has started raft with Config.Applied %d.", e.Node, e.Index, e.ConfigApplied())
-		default:
-			return say.New("%v has read its log, and has kept its store at index %d. It has started raft with Config.Applied %d.", e.Node, e.Index, e.ConfigApplied())
-		}
-	}
-	return nil
-}
-
-// earlier has events of a node since its previous Ready, nil for none. A Ready itself has only the new state.
-type earlier struct {
-	steppedDown, overwrote, indexedRead *view.Event
-	// backtrack is the newest result of view.Step.Backtrack.
-	backtrack *say.Text
-	// autoLeave is the newest result of membernews.FindAutoLeave, and replacedChange tells of a change that raft has replaced.
-	autoLeave      *raftpb.Entry
-	replacedChange *say.Text
-}
-
-// earlierThan returns those events of the node that takes a Ready in the step `at`.
-func earlierThan(step func(int) *view.Step, oldest, at int) (found earlier) {
-	id := step(at).Node
-	for i := at; i >= max(oldest, at-lookBack); i-- {
-		s := step(i)
-		if s.Node != id {
-			continue
-		}
-		if isPrevious := s.Kind == view.KindTake && i < at; isPrevious || !s.View.Node(id).Up {
-			break
-		}
-		if found.backtrack == nil && i > oldest {
-			found.backtrack = s.Backtrack(&step(i - 1).View)
-		}
-		if found.autoLeave == nil && i > oldest {
-			found.autoLeave = membernews.FindAutoLeave(&step(i-1).View, s)
-		}
-		for k := range s.Events {
-			switch e := &s.Events[k]; e.Kind {
-			case view.Refused:
-				if e.ReplacedChange() && found.replacedChange == nil {
-					found.replacedChange = ticksummary.SayReplacedChange(s, e)
-				}
-			case view.SteppedDown:
-				found.steppedDown = e
-			case view.ReadIndexed:
-				found.indexedRead = e
-			case view.Overwrote:
-				found.overwrote = e
-			}
-		}
-	}
-	return found
-}
-
-// replaced tells about the entries that those of the Ready replace.
-func (c caption) replaced() *say.Text {
-	e := c.overwrote
-	if e == nil || len(c.Entries) == 0 {
-		return nil
-	}
-	lost := c.last([]raftpb.Entry{*e.Subject.(*raftpb.Entry)})
-	if e.Count > 0 {
-		return say.New("%v overwrites %s and %d more, because the leader has an entry of term %d there.", e.Node, lost, e.Count, e.Term)
-	}
-	return say.New("%v overwrites %s, because the leader has an entry of term %d there.", e.Node, lost, e.Term)
 }

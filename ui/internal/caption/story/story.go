@@ -13,11 +13,9 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/explain/moment"
-	"raftviz/cluster/explain/readycause"
 	"raftviz/cluster/explain/why"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
-	"raftviz/ui/grid"
 	"raftviz/ui/internal/summary"
 )
 
@@ -261,74 +259,4 @@ func (t *teller) savedByMajority(index uint64) bool {
 // hasLeadersLog reports whether a node's log ends with the same entry as that of the leader.
 func (t *teller) hasLeadersLog(n *view.Node) bool {
 	return n.Log.Last() == t.lead.Log.Last() && t.has(n, n.Log.Last())
-}
-
-// lastRead returns the last linearizable read among the recent operations, nil if there is none.
-func (t *teller) lastRead() *summary.Operation {
-	all := t.past.OperationsUpTo(t.at)
-	recent := all[max(len(all)-lookBack, 0):]
-	for i := range slices.Backward(recent) {
-		if recent[i].Kind == view.ReadRequest {
-			return &recent[i]
-		}
-	}
-	return nil
-}
-
-// read tells about the last read. The captions of the Readies tell how the leader confirms it.
-func (t *teller) read() Line {
-	o := t.lastRead()
-	if o == nil {
-		return Line{}
-	}
-	key := grid.Clip(o.Brief().Key, maxWritten)
-	switch fate := o.FateAt(t.at); {
-	case fate == summary.Pending:
-		l := ongoing(o.Asked, say.New("The read of %s waits until %v has a confirmed read index, and has applied it.", key, o.Node))
-		if !seesApplying(t.Node(o.Node)) {
-			l.Text = say.New("The read of %s has no answer from %v yet.", key, o.Node)
-		}
-		l.Ended = !t.reached(t.Node(o.Node))
-		return l
-	case fate != summary.Acknowledged:
-		return ended(o.End, say.New("The read of %s gets no answer from %v.", key, o.Node))
-	case o.Found:
-		return ended(o.End, say.New("%v has answered the read with %s.", o.Node, written(o)))
-	}
-	return ended(o.End, say.New("%v has answered the read: %s has no value.", o.Node, key))
-}
-
-// headline returns the sentence for a change of role, a leader's commit, or a read that has asked nobody. It returns nil if the
-// step has none, or if the line tells it already.
-func (t *teller) headline(l Line) *say.Text {
-	if t.at == 0 {
-		return nil
-	}
-	s := t.step(t.at)
-	was, n := t.step(t.at-1).View.Node(s.Node), t.Node(s.Node)
-	isObserved := was != nil && was.Up && n.Up && !n.Unobserved()
-	switch {
-	case !isObserved:
-	case was.Role != n.Role && l.tellsRoleOf != n.ID:
-		return newRole(s, n)
-	case was.Role == view.Leader && n.Commit > was.Commit && !l.tellsCommitAfter(was.Commit):
-		return say.New("%v has committed its log up to index %d.", n.ID, n.Commit)
-	default:
-		return readycause.SayReadWithoutQuorum(s)
-	}
-	return nil
-}
-
-func (l Line) tellsCommitAfter(index uint64) bool { return l.committed > index }
-
-// newRole tells the role that a step has given to a node. A leader can step down and vote in one step.
-func newRole(s *view.Step, n *view.Node) *say.Text {
-	i := slices.IndexFunc(s.Events, func(e view.Event) bool { return e.Kind == view.SteppedDown && e.Node == n.ID })
-	switch {
-	case i < 0:
-		return say.New("%v is now a %v in term %d.", n.ID, n.Role, n.Term)
-	case n.Vote != 0 && n.Vote != n.ID:
-		return say.New("%v has stepped down, and has voted for %v: %s.", n.ID, n.Vote, s.Events[i].Reason)
-	}
-	return say.New("%v has stepped down: %s.", n.ID, s.Events[i].Reason)
 }

@@ -8,8 +8,6 @@ package examplestate
 import (
 	"slices"
 
-	"raftviz/cluster/node"
-	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -177,96 +175,4 @@ func (p *Process) Remark() string {
 		return p.f.T("newKVStore waits for ever in the first readCommits: nil loads the snapshot")
 	}
 	return p.f.T("newKVStore waits in the first readCommits for the nil that ends the replay")
-}
-
-// The next part of this file has the order of the calls in publishEntries. Up to etcd 3.4, it sends each put when it reaches its entry. Later
-// versions apply all ConfChanges first, and then send the puts together.
-
-func isAboutPut(e *view.Event) bool    { return e.Kind == view.Applied || e.Kind == view.Undecodable }
-func isAboutChange(e *view.Event) bool { return e.Kind == view.ConfigChanged }
-
-// beginsGroup reports whether the calls of an event repeat earlier ones, because puts and ConfChanges take turns. earlier has
-// the calls of the step so far.
-func (o occasion) beginsGroup(earlier []Call) bool {
-	if !runsOld(o) || len(earlier) == 0 {
-		return false
-	}
-	last := earlier[len(earlier)-1].event
-	return isAboutPut(last) && isAboutChange(o.event) || isAboutChange(last) && isAboutPut(o.event)
-}
-
-// placeAmong returns the index at which a call of the event belongs among the earlier calls of the step.
-func (o occasion) placeAmong(earlier []Call) int {
-	if isAboutChange(o.event) && !runsOld(o) {
-		if i := slices.IndexFunc(earlier, func(c Call) bool { return isAboutPut(c.event) }); i >= 0 {
-			return i
-		}
-	}
-	return len(earlier)
-}
-
-// group returns the events from this one on whose puts share its calls.
-func (o occasion) group() []view.Event {
-	events := o.step.Events
-	for &events[0] != o.event {
-		events = events[1:]
-	}
-	if runsOld(o) {
-		for i := range events {
-			if isAboutChange(&events[i]) {
-				return events[:i]
-			}
-		}
-	}
-	return events
-}
-
-// isOld reports whether a node starts and publishes like raftexample up to etcd 3.4.
-func isOld(n *view.Node) bool { return n.WaitsForNil || n.Broken.Has(rule.WaitForNil) }
-
-// broken returns the rules that the process breaks. A store that waits for a nil goes on waiting after "obey".
-func (p *Process) broken() rule.Set {
-	if isOld(p.Node) {
-		return p.Broken.With(rule.WaitForNil)
-	}
-	return p.Broken
-}
-
-var loopOf2020 = node.LoopOf(view.Loop{}, rule.Raftexample2020)
-
-// Is2020 reports whether the node runs the raftexample of 2020, with no further change.
-func (p *Process) Is2020() bool { return p.Broken == rule.Raftexample2020 && p.Loop == loopOf2020 }
-
-// Version names the version that the node runs.
-func (p *Process) Version() string {
-	switch broken := p.broken(); {
-	case p.Is2020():
-		return "2020"
-	case p.Broken.HasAll(rule.Raftexample2020):
-		return p.f.T("2020, changed")
-	case broken&rule.Raftexample2020 != 0:
-		return p.f.T("mixed versions")
-	case broken != 0 || p.Loop.Own:
-		return p.f.T("etcd 3.6, changed")
-	}
-	return "etcd 3.6"
-}
-
-// Has reports whether the node's version has a field or a channel.
-func (p *Process) Has(name string) bool {
-	switch name {
-	case "lastIndex":
-		return isOld(p.Node)
-	case "applyDoneC":
-		return !isOld(p.Node)
-	}
-	return true
-}
-
-// Spelled returns a name as the node's version spells it, in the language of the frame.
-func (p *Process) Spelled(name string) string {
-	if name == "serveHTTPKVAPI" && isOld(p.Node) {
-		return "serveHttpKVAPI"
-	}
-	return raftexample.Translated(p.f.Language, name)
 }

@@ -1,7 +1,6 @@
 package traffic
 
 import (
-	"iter"
 	"slices"
 	"strings"
 
@@ -10,7 +9,6 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/pane/memo"
 	"raftviz/ui/paint"
 )
 
@@ -248,97 +246,4 @@ func (c Client) OtherClients(f *frame.Frame) string {
 		return ""
 	}
 	return f.Plural(others, "1 client waits at another node", "%d clients wait at other nodes")
-}
-
-// Queue describes the clients that wait at one node.
-type Queue struct {
-	Node view.NodeID
-	// Oldest is the index in View.Requests of the first request that waits there. Count is the number of these requests.
-	Oldest, Count int
-	// HasRead is set if one of them is a linearizable read.
-	HasRead bool
-}
-
-// Queues returns the queues of the nodes at which clients wait in the shown step, in the order of their oldest requests. The
-// caller must not change them. They are cached, so that a frame does not read 100,000 requests again.
-func Queues(f *frame.Frame) []Queue {
-	type key *view.Step
-	return memo.Get(f.Memo, key(f.Step(f.At)), func() []Queue { return countQueues(f) })
-}
-
-func countQueues(f *frame.Frame) (queues []Queue) {
-	for i, r := range f.View().Requests {
-		if Has204(f, r) {
-			continue
-		}
-		at := slices.IndexFunc(queues, func(q Queue) bool { return q.Node == r.Node })
-		if at < 0 {
-			at, queues = len(queues), append(queues, Queue{Node: r.Node, Oldest: i})
-		}
-		queues[at].Count++
-		queues[at].HasRead = queues[at].HasRead || r.Kind == view.ReadRequest
-	}
-	return queues
-}
-
-// CountWaiting returns the number of requests whose clients wait for a node. The ID 0 stands for any node.
-func CountWaiting(f *frame.Frame, id view.NodeID) (count int) {
-	for _, q := range Queues(f) {
-		if id == 0 || q.Node == id {
-			count += q.Count
-		}
-	}
-	return count
-}
-
-// maxPageSteps limits the time for a frame.
-const maxPageSteps = 2000
-
-// isBeforePage reports whether the ring of a lesson has shown a step on an earlier page.
-func isBeforePage(f *frame.Frame, step int) bool {
-	return f.Lesson != nil && (!f.Lesson.Away || f.At > f.Lesson.Since) && f.Ring && step <= f.Lesson.Since
-}
-
-// StepsOfPage returns the steps that the text of the frame's lesson tells of, up to the shown one.
-func StepsOfPage(f *frame.Frame) iter.Seq[*view.Step] {
-	return func(yield func(*view.Step) bool) {
-		for i := max(f.Lesson.Since+1, f.Oldest, f.At-maxPageSteps); i <= f.At; i++ {
-			if !yield(f.Step(i)) {
-				return
-			}
-		}
-	}
-}
-
-// MarkedClients returns the clients whose requests a lesson points at, if these are open or have ended on its page.
-func MarkedClients(f *frame.Frame) (all []Client) {
-	if f.Lesson == nil {
-		return nil
-	}
-	for _, m := range f.Lesson.Marks {
-		var c Client
-		switch {
-		case m.Kind == "request":
-			c = clientOfPage(f, m.Number)
-		case m.Kind == "get" && f.LastGet(m.Name) >= f.Oldest:
-			c = clientIn(f, f.Step(f.LastGet(m.Name)), anyRequest)
-		}
-		if c.Request != nil {
-			all = append(all, c.withEarlyAnswer(f))
-		}
-	}
-	return all
-}
-
-func clientOfPage(f *frame.Frame, id uint64) (last Client) {
-	open := f.View().Requests
-	if i := slices.IndexFunc(open, func(r *view.Request) bool { return r.ID == id }); i >= 0 {
-		return Client{Request: open[i]}
-	}
-	for step := range StepsOfPage(f) {
-		if c := clientIn(f, step, id); c.Request != nil {
-			last = c
-		}
-	}
-	return last
 }

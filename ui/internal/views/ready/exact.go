@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"raftviz/cluster/explain/exact"
-	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -357,23 +356,5 @@ func (v *readyView) drawExactLine(c grid.Canvas, page *exactPage, l *exactLine, 
 			x = max(x, c.W()-1-paint.Width(gloss))
 		}
 		paint.Write(c, x, 0, c.W(), gloss...)
-	}
-}
-
-// endsWithoutReady reports whether the box explains a step that has led to no Ready.
-func (v *readyView) endsWithoutReady() bool {
-	return v.rd == nil && !v.wouldMislead() && v.Causes.At(v.At).EndsWithoutReady(v.ReadyNode())
-}
-
-// drawNoReady names the input that has led to no Ready, and gives the reasons while they fit.
-func (v *readyView) drawNoReady(c grid.Canvas) {
-	note := v.Causes.At(v.At).NoReady(v.ReadyNode())[0]
-	hasRoom := func(y int, text say.Sayer) bool { return y+len(grid.Wrap(v.Say(text), c.W()-4)) <= c.H() }
-	y := paint.WriteWrapped(c, 3, 0, paint.Text, v.Say(note.Heading))
-	for _, detail := range note.Details {
-		if !hasRoom(y, detail) {
-			break
-		}
-		y = paint.WriteWrapped(c, 3, y, paint.Dim, v.Say(detail))
 	}
 }

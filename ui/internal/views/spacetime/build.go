@@ -271,23 +271,3 @@ func (b *builder) freeSide(lane int, sides []int) int {
 // gapBeside returns the bit of the gap on one side of a lane: -1 is left, 1 is right. Gap i is left
 // of lane i.
 func gapBeside(lane, side int) uint64 { return 1 << (lane + (side+1)/2) }
-
-// glyphAt returns the glyph for what a step changed on a node, with rank 0 if it changed nothing.
-func glyphAt(s *view.Step, id view.NodeID) (best eventlook.Glyph) {
-	for i := range s.Events {
-		if e := &s.Events[i]; e.Node == id && eventlook.GlyphOf(e).Rank > best.Rank {
-			best = eventlook.GlyphOf(e)
-		}
-	}
-	return best
-}
-
-// hasGlyph reports whether a step has changed any node. Most steps have not.
-func hasGlyph(s *view.Step) bool {
-	for i := range s.Events {
-		if eventlook.GlyphOf(&s.Events[i]).Rank > 0 {
-			return true
-		}
-	}
-	return false
-}
