@@ -24,7 +24,7 @@ timed-%:
 SINCE ?= HEAD
 CHANGED = $(shell git diff --name-only $(SINCE); git ls-files --others --exclude-standard)
 CHANGED_PACKAGES = $(filter $(patsubst %/,raftviz/%,$(dir $(filter %.go,$(CHANGED)))),$(shell go list ./...))
-OF_LAB = raftviz/cluster raftviz/cluster/internal/commandtests
+OF_LAB = raftviz/cluster raftviz/cluster/sim raftviz/cluster/realtime raftviz/cluster/internal/commandtests
 OF_SCREEN = $(if $(filter-out %.md,$(filter ui/%,$(CHANGED))),raftviz/ui/screen raftviz/ui/tools/debugger raftviz/ui/internal/truth)
 quick: fmt complexity vet
 	GOGC=400 go test -vet=off $(sort $(OF_LAB) $(OF_SCREEN) $(CHANGED_PACKAGES))

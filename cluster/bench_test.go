@@ -10,6 +10,8 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster"
+	"raftviz/cluster/act"
+	"raftviz/cluster/explain/trace"
 	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 	"raftviz/kv"
@@ -29,7 +31,7 @@ func BenchmarkPuts(b *testing.B) {
 		b.Run(fmt.Sprint(puts, "/bare"), func(b *testing.B) { bare = barePuts(b, puts) })
 		b.Run(fmt.Sprint(puts, "/lab"), func(b *testing.B) {
 			l := newLab(b)
-			l.StopChecking()
+			l.Sim.Log.Safety = nil
 			if lab = labPuts(b, l, puts); bare > 0 {
 				b.ReportMetric(lab/bare, "lab/bare")
 			}
@@ -156,7 +158,7 @@ func newLab(b testing.TB, versions ...view.RaftVersion) *cluster.Lab {
 		b.Fatal(err)
 	}
 	b.Cleanup(func() { l.Close() })
-	if err := l.Until(func(v *view.View) (bool, error) { return v.Leader() != 0, nil }, 100); err != nil {
+	if err := act.Until(l.Sim, func(v *view.View) (bool, error) { return v.Leader() != 0, nil }, 100); err != nil {
 		b.Fatal(err)
 	}
 	if err := l.Settle(); err != nil {
@@ -207,7 +209,7 @@ func BenchmarkStart(b *testing.B) {
 		if err != nil {
 			b.Fatal(err)
 		}
-		if err := l.Until(func(v *view.View) (bool, error) { return v.Leader() != 0, nil }, 100); err != nil {
+		if err := act.Until(l.Sim, func(v *view.View) (bool, error) { return v.Leader() != 0, nil }, 100); err != nil {
 			b.Fatal(err)
 		}
 		b.StopTimer()
@@ -239,7 +241,7 @@ func BenchmarkTrace(b *testing.B) {
 	}
 	key, _ := proposal(0)
 	for b.Loop() {
-		if _, err := l.Trace(key, 1, l.Len()-1); err != nil {
+		if _, err := trace.Of(l.History, key, 1, l.Len()-1); err != nil {
 			b.Fatal(err)
 		}
 	}

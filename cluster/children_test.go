@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"raftviz/cluster"
+	"raftviz/cluster/act"
 	"raftviz/cluster/setting"
 )
 
@@ -29,7 +30,7 @@ func TestNodesRestartWhileChildProcessesStart(t *testing.T) {
 	}
 	defer l.Close()
 	for range 200 {
-		if err := errors.Join(l.Settle(), l.Crash(1, false), l.Restart(1)); err != nil {
+		if err := errors.Join(l.Settle(), l.Crash(1, false), act.Restart(l.Sim, 1)); err != nil {
 			t.Fatal(err)
 		}
 	}

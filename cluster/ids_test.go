@@ -6,7 +6,9 @@ import (
 	"testing"
 
 	"raftviz/cluster"
+	"raftviz/cluster/act"
 	"raftviz/cluster/disk"
+	"raftviz/cluster/explain/trace"
 	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
@@ -46,8 +48,8 @@ func TestMembersWithRealIDsCanBeReplacedAndRestarted(t *testing.T) {
 	dir := t.TempDir()
 	l := newWithIDs(t, dir, view.Names{alpha: "alpha", beta: "beta", gamma: "gamma"})
 	must(t, l.Settle(), l.Campaign(gamma), l.Settle(), l.Put("x", "1", 0), l.Settle())
-	must(t, l.Crash(alpha, false), l.Put("y", "2", 0), l.Settle(), l.Restart(alpha), l.Run(5))
-	must(t, l.Remove(gamma), l.Run(50), l.Add(4, false), l.Run(50), l.Put("z", "3", 0), l.Settle())
+	must(t, l.Crash(alpha, false), l.Put("y", "2", 0), l.Settle(), act.Restart(l.Sim, alpha), act.Run(l.Sim, 5))
+	must(t, act.Remove(l.Sim, gamma), act.Run(l.Sim, 50), act.Add(l.Sim, 4, false), act.Run(l.Sim, 50), l.Put("z", "3", 0), l.Settle())
 	v := l.View()
 	if leader := v.Leader(); leader != alpha && leader != beta {
 		t.Errorf("%v leads, want alpha or beta", leader)
@@ -56,14 +58,14 @@ func TestMembersWithRealIDsCanBeReplacedAndRestarted(t *testing.T) {
 		if value, _ := v.Node(id).KV.Get("z"); value != "3" {
 			t.Errorf("z is %q on %v", value, id)
 		}
-		if l.Counts(id).Received == (cluster.Counts{}).Received {
+		if l.Counts(id).Received == (view.Counts{}).Received {
 			t.Errorf("no message to %v was counted", id)
 		}
 	}
 	if len(v.Violations) > 0 {
 		t.Errorf("violations: %v", v.Violations)
 	}
-	story, err := l.Trace("x", 0, l.Len()-1)
+	story, err := trace.Of(l.History, "x", 0, l.Len()-1)
 	if err != nil || len(story.Entries) != 1 || len(story.Entries[0].Copies) != 4 {
 		t.Errorf("the story of x is %+v, %v; want an entry on four nodes", story, err)
 	}
@@ -71,7 +73,7 @@ func TestMembersWithRealIDsCanBeReplacedAndRestarted(t *testing.T) {
 
 	l = newWithIDs(t, dir, view.Names{alpha: "alpha", beta: "beta"})
 	defer l.Close()
-	must(t, l.Run(50))
+	must(t, act.Run(l.Sim, 50))
 	if up := l.View().Where(func(n *view.Node) bool { return n.Up }); !l.Resumed() || !slices.Equal(up, []view.NodeID{4, alpha, beta}) {
 		t.Errorf("after a restart of the cluster, %v are up", up)
 	}
@@ -85,7 +87,7 @@ func TestAClusterCanHaveMoreThanNineMembers(t *testing.T) {
 	}
 	l := newWithIDs(t, "", members)
 	defer l.Close()
-	must(t, l.Settle(), l.Campaign(1<<40+11), l.Settle(), l.Put("x", "1", 0), l.Run(3))
+	must(t, l.Settle(), l.Campaign(1<<40+11), l.Settle(), l.Put("x", "1", 0), act.Run(l.Sim, 3))
 	for _, n := range l.View().Nodes {
 		if n.Lead != 1<<40+11 || n.KV.Len() != 1 {
 			t.Errorf("%v follows %v and has %d keys", n.ID, n.Lead, n.KV.Len())

@@ -11,6 +11,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster"
+	"raftviz/cluster/act"
 	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/setting"
@@ -88,21 +89,21 @@ func TestACrashBeforeAnyStageLosesNothingAcknowledged(t *testing.T) {
 					if !happened(l, 0, "acknowledged") {
 						t.Fatal("the first put was not acknowledged")
 					}
-					do(t, l.CrashAt(id, stage, power))
+					do(t, act.CrashAt(l.Sim, id, stage, power))
 					for i := range 6 {
 						do(t, l.Put("during", fmt.Sprint(i), 0))
-						do(t, l.Run(3))
+						do(t, act.Run(l.Sim, 3))
 					}
 					reached := stage != view.SaveSnapshot && stage != view.ApplySnapshot // only a received snapshot has these stages
 					if up := l.View().Node(id).Up; up == reached {
 						t.Fatalf("%v is up: %v, want %v", id, up, !reached)
 					}
 					if !l.View().Node(id).Up {
-						do(t, l.Restart(id))
+						do(t, act.Restart(l.Sim, id))
 					}
-					do(t, l.Run(60))
+					do(t, act.Run(l.Sim, 60))
 					do(t, l.Put("after", "1", 0))
-					do(t, l.Run(5))
+					do(t, act.Run(l.Sim, 5))
 					for n := view.NodeID(1); n <= 3; n++ {
 						if value(l, n, "before") != "1" || value(l, n, "after") != "1" {
 							t.Errorf("%v has the keys %v, want before=1 and after=1", n, l.View().Node(n).KV.Map())
@@ -123,17 +124,17 @@ func TestALaggingFollowerIsCaughtUpBySnapshot(t *testing.T) {
 				do(t, l.Put("x", fmt.Sprint(i), 0))
 				do(t, l.Settle())
 			}
-			do(t, l.Restart(3))
+			do(t, act.Restart(l.Sim, 3))
 			since := l.Len()
 			if stage != view.NoStage {
-				do(t, l.CrashAt(3, stage, true))
+				do(t, act.CrashAt(l.Sim, 3, stage, true))
 			}
-			do(t, l.Run(30))
+			do(t, act.Run(l.Sim, 30))
 			if crashed := !l.View().Node(3).Up; crashed != (stage != view.NoStage) {
 				t.Fatalf("n3 has crashed: %t", crashed)
 			} else if crashed {
-				do(t, l.Restart(3))
-				do(t, l.Run(30))
+				do(t, act.Restart(l.Sim, 3))
+				do(t, act.Run(l.Sim, 30))
 			}
 			if !happened(l, since, "MsgSnap") || !happened(l, since, "n1's raft was told that its snapshot to n3 arrived") {
 				t.Error("no snapshot was sent")
@@ -148,12 +149,12 @@ func TestALaggingFollowerIsCaughtUpBySnapshot(t *testing.T) {
 func TestASecondChangeWhileOneIsPendingIsRefused(t *testing.T) {
 	l := withLeader(t, nil)
 	since := l.Len()
-	do(t, l.Add(4, false))
-	do(t, l.Add(5, false))
+	do(t, act.Add(l.Sim, 4, false))
+	do(t, act.Add(l.Sim, 5, false))
 	if !happened(l, since, "n1 refused: a configuration change: add n5 is not allowed until the change at index 5 is applied") {
 		t.Error("no event reports that the second change was refused")
 	}
-	do(t, l.Run(5))
+	do(t, act.Run(l.Sim, 5))
 	if got := l.View().Node(1).Config.String(); got != "voters=(n1 n2 n3 n4)" {
 		t.Errorf("configuration is %s, want only n4 added", got)
 	}
@@ -162,11 +163,11 @@ func TestASecondChangeWhileOneIsPendingIsRefused(t *testing.T) {
 // A follower forwards the change, so the leader refuses it in another step.
 func TestAForwardedChangeThatIsRefusedIsReported(t *testing.T) {
 	l := withLeader(t, nil)
-	do(t, l.Cut(view.Link{From: 1, To: 2}))
-	do(t, l.Cut(view.Link{From: 1, To: 3}))
-	do(t, l.Add(4, false))
+	do(t, act.Cut(l.Sim, view.Link{From: 1, To: 2}))
+	do(t, act.Cut(l.Sim, view.Link{From: 1, To: 3}))
+	do(t, act.Add(l.Sim, 4, false))
 	since := l.Len()
-	do(t, l.Add(5, true))
+	do(t, act.Add(l.Sim, 5, true))
 	do(t, l.Settle())
 	if !happened(l, since, "refused: a configuration change") {
 		t.Error("no event reports that the change was refused")
@@ -175,21 +176,21 @@ func TestAForwardedChangeThatIsRefusedIsReported(t *testing.T) {
 
 func TestTheOthersContinueAfterTheLeaderIsRemoved(t *testing.T) {
 	l := withLeader(t, nil)
-	do(t, l.Remove(1))
+	do(t, act.Remove(l.Sim, 1))
 	do(t, l.Settle())
 	if n := l.View().Node(1); n.Up || !n.Removed {
 		t.Errorf("n1 is up: %v, removed: %v; want a removed node that is down", n.Up, n.Removed)
 	}
-	do(t, l.Run(40))
+	do(t, act.Run(l.Sim, 40))
 	do(t, l.Put("x", "1", 0))
 	do(t, l.Settle())
 	if value(l, 2, "x") != "1" || value(l, 3, "x") != "1" {
 		t.Error("the other nodes have not applied the put")
 	}
-	do(t, l.Restart(1)) // it applies its own removal again
-	do(t, l.Run(3))
+	do(t, act.Restart(l.Sim, 1)) // it applies its own removal again
+	do(t, act.Run(l.Sim, 3))
 	since := l.Len()
-	do(t, l.Add(1, false))
+	do(t, act.Add(l.Sim, 1, false))
 	if !happened(l, since, "n1 was removed, and a raft ID is never used twice") {
 		t.Error("a removed node was added again")
 	}
@@ -198,7 +199,7 @@ func TestTheOthersContinueAfterTheLeaderIsRemoved(t *testing.T) {
 func TestAChangeThatLeavesNoVotersIsNotApplied(t *testing.T) {
 	l := withLeader(t, func(s *setting.Settings) { s.Nodes = 1 })
 	since := l.Len()
-	do(t, l.Remove(1))
+	do(t, act.Remove(l.Sim, 1))
 	do(t, l.Settle())
 	if !happened(l, since, "did not apply") || !l.View().Node(1).Up {
 		t.Error("the last voter was removed")
@@ -212,28 +213,28 @@ func TestAChangeThatLeavesNoVotersIsNotApplied(t *testing.T) {
 
 func TestJointConsensusNeedsBothHalves(t *testing.T) {
 	l := withLeader(t, nil)
-	do(t, l.Change([]raftpb.ConfChangeSingle{
+	do(t, act.Change(l.Sim, 0, []raftpb.ConfChangeSingle{
 		{Type: raftpb.ConfChangeAddNode, NodeID: 4},
 		{Type: raftpb.ConfChangeRemoveNode, NodeID: 2},
 		{Type: raftpb.ConfChangeRemoveNode, NodeID: 3},
 	}, raftpb.ConfChangeTransitionJointExplicit))
-	do(t, l.Run(3))
+	do(t, act.Run(l.Sim, 3))
 	if got := l.View().Node(1).Config.String(); got != "voters=(n1 n4)&&(n1 n2 n3)" {
 		t.Fatalf("configuration is %s", got)
 	}
-	do(t, l.Partition([][]view.NodeID{{1, 4}, {2, 3}}))
+	do(t, act.Partition(l.Sim, [][]view.NodeID{{1, 4}, {2, 3}}))
 	do(t, l.Put("x", "1", 0))
-	do(t, l.Run(2))
+	do(t, act.Run(l.Sim, 2))
 	if value(l, 1, "x") != "" {
 		t.Error("committed without the outgoing half")
 	}
-	do(t, l.Heal())
-	do(t, l.Run(3))
+	do(t, act.Heal(l.Sim))
+	do(t, act.Run(l.Sim, 3))
 	if value(l, 1, "x") != "1" {
 		t.Error("not committed with both halves")
 	}
-	do(t, l.LeaveJoint())
-	do(t, l.Run(3))
+	do(t, act.LeaveJoint(l.Sim, 0))
+	do(t, act.Run(l.Sim, 3))
 	if got := l.View().Node(1).Config.String(); got != "voters=(n1 n4)" {
 		t.Errorf("configuration is %s", got)
 	}
@@ -244,15 +245,15 @@ func TestReadIndexAnswersOnlyWithAQuorum(t *testing.T) {
 	do(t, l.Put("x", "1", 0))
 	do(t, l.Settle())
 	since := l.Len()
-	do(t, l.Read("x", 2))
+	do(t, act.Read(l.Sim, "x", 2, pin.Pin{}))
 	do(t, l.Settle())
 	if !happened(l, since, "answered by n2: x=1") {
 		t.Error("a follower's read was not answered")
 	}
-	do(t, l.Isolate(1))
+	do(t, act.Isolate(l.Sim, 1))
 	since = l.Len()
-	do(t, l.Read("x", 1))
-	do(t, l.Get("x", 1))
+	do(t, act.Read(l.Sim, "x", 1, pin.Pin{}))
+	do(t, act.Get(l.Sim, "x", 1))
 	do(t, l.Settle())
 	if happened(l, since, "answered by n1") || !happened(l, since, "client gets x=1 from n1's own store") {
 		t.Error("a leader without a quorum must answer get, but not read")
@@ -261,7 +262,7 @@ func TestReadIndexAnswersOnlyWithAQuorum(t *testing.T) {
 
 func TestTransferMovesLeadership(t *testing.T) {
 	l := withLeader(t, nil)
-	do(t, l.Transfer(3))
+	do(t, act.Transfer(l.Sim, 3))
 	do(t, l.Settle())
 	if l.View().Leader() != 3 {
 		t.Errorf("n%d leads, want n3", l.View().Leader())
@@ -271,8 +272,8 @@ func TestTransferMovesLeadership(t *testing.T) {
 func TestCheckQuorumMakesALeaderStepDown(t *testing.T) {
 	for _, on := range []bool{false, true} {
 		l := withLeader(t, func(s *setting.Settings) { s.CheckQuorum = on })
-		do(t, l.Isolate(1))
-		do(t, l.Run(25))
+		do(t, act.Isolate(l.Sim, 1))
+		do(t, act.Run(l.Sim, 25))
 		if leads := l.View().Node(1).Role == view.Leader; leads == on {
 			t.Errorf("checkquorum=%v: n1 leads: %v", on, leads)
 		}
@@ -282,8 +283,8 @@ func TestCheckQuorumMakesALeaderStepDown(t *testing.T) {
 func TestPreVoteKeepsTheTermOfAnIsolatedNode(t *testing.T) {
 	for _, on := range []bool{false, true} {
 		l := withLeader(t, func(s *setting.Settings) { s.PreVote = on })
-		do(t, l.Isolate(3))
-		do(t, l.Run(60))
+		do(t, act.Isolate(l.Sim, 3))
+		do(t, act.Run(l.Sim, 60))
 		if grew := l.View().Node(3).Term > 2; grew == on {
 			t.Errorf("prevote=%v: n3 is at term %d", on, l.View().Node(3).Term)
 		}
@@ -297,8 +298,8 @@ func TestARestartedClusterHasItsData(t *testing.T) {
 	for run := range 3 {
 		l, err := cluster.New(s, dir)
 		do(t, err)
-		do(t, l.Until(func(v *view.View) (bool, error) { return v.Leader() != 0, nil }, 100))
-		do(t, l.Run(3))
+		do(t, act.Until(l.Sim, func(v *view.View) (bool, error) { return v.Leader() != 0, nil }, 100))
+		do(t, act.Run(l.Sim, 3))
 		if run > 0 && value(l, 2, "x") != fmt.Sprint(run-1) {
 			t.Errorf("run %d starts with the keys %v", run, l.View().Node(2).KV.Map())
 		}
@@ -320,7 +321,7 @@ func TestAClusterThatNeverSavedBootstrapsAgain(t *testing.T) {
 	}
 	l, err := cluster.New(setting.Defaults(), dir)
 	do(t, err)
-	do(t, l.Until(func(v *view.View) (bool, error) { return v.Leader() != 0, nil }, 100))
+	do(t, act.Until(l.Sim, func(v *view.View) (bool, error) { return v.Leader() != 0, nil }, 100))
 	do(t, l.Close())
 }
 
@@ -334,16 +335,16 @@ func TestACaughtUpFollowerHasTheLeadersJointConfiguration(t *testing.T) {
 		do(t, l.Put("a", "1", 0))
 		do(t, l.Settle())
 	}
-	do(t, l.Snapshot(1, pin.Pin{}))
+	do(t, act.Snapshot(l.Sim, 1, pin.Pin{}))
 	explicit := raftpb.ConfChangeTransitionJointExplicit
-	do(t, l.Change([]raftpb.ConfChangeSingle{{Type: raftpb.ConfChangeAddNode, NodeID: 4}}, explicit))
-	do(t, l.Run(2))
-	do(t, l.LeaveJoint())
-	do(t, l.Run(2))
-	do(t, l.Change([]raftpb.ConfChangeSingle{{Type: raftpb.ConfChangeRemoveNode, NodeID: 2}}, explicit))
-	do(t, l.Run(2))
-	do(t, l.Restart(3))
-	do(t, l.Run(9))
+	do(t, act.Change(l.Sim, 0, []raftpb.ConfChangeSingle{{Type: raftpb.ConfChangeAddNode, NodeID: 4}}, explicit))
+	do(t, act.Run(l.Sim, 2))
+	do(t, act.LeaveJoint(l.Sim, 0))
+	do(t, act.Run(l.Sim, 2))
+	do(t, act.Change(l.Sim, 0, []raftpb.ConfChangeSingle{{Type: raftpb.ConfChangeRemoveNode, NodeID: 2}}, explicit))
+	do(t, act.Run(l.Sim, 2))
+	do(t, act.Restart(l.Sim, 3))
+	do(t, act.Run(l.Sim, 9))
 	want := "voters=(n1 n3 n4)&&(n1 n2 n3 n4)"
 	for id := view.NodeID(1); id <= 4; id++ {
 		if got := l.View().Node(id).Config.String(); got != want {
@@ -354,23 +355,23 @@ func TestACaughtUpFollowerHasTheLeadersJointConfiguration(t *testing.T) {
 
 func TestASnapshotCommandDoesNoHarmWhileANewerSnapshotIsPending(t *testing.T) {
 	l := withLeader(t, func(s *setting.Settings) { s.Snapshot, s.CatchUp = 100, 0 })
-	do(t, l.Isolate(3))
+	do(t, act.Isolate(l.Sim, 3))
 	for range 2 {
 		do(t, l.Put("a", "1", 0))
 		do(t, l.Settle())
 	}
-	do(t, l.Snapshot(1, pin.Pin{}))
-	do(t, l.Heal())
-	do(t, l.Tick(1, 1))
-	do(t, l.Ready(1))
-	do(t, l.Until(func(v *view.View) (bool, error) { return v.Node(3).Stage == view.SaveSnapshot, nil }, 20))
+	do(t, act.Snapshot(l.Sim, 1, pin.Pin{}))
+	do(t, act.Heal(l.Sim))
+	do(t, act.Tick(l.Sim, 1, 1))
+	do(t, act.Ready(l.Sim, 1))
+	do(t, act.Until(l.Sim, func(v *view.View) (bool, error) { return v.Node(3).Stage == view.SaveSnapshot, nil }, 20))
 	for range 2 {
-		do(t, l.Snapshot(3, pin.Pin{}))
-		do(t, l.Stage(3, 1))
+		do(t, act.Snapshot(l.Sim, 3, pin.Pin{}))
+		do(t, act.Stage(l.Sim, 3, 1))
 	}
 	do(t, l.Crash(3, false))
-	do(t, l.Restart(3))
-	do(t, l.Run(5))
+	do(t, act.Restart(l.Sim, 3))
+	do(t, act.Run(l.Sim, 5))
 	if n := l.View().Node(3); !n.Up || value(l, 3, "a") != "1" {
 		t.Errorf("n3 is up: %v, and has %v; %s", n.Up, n.KV.Map(), n.Failure)
 	}
@@ -385,9 +386,9 @@ func TestAnOldProposalDoesNotAcknowledgeANewRequest(t *testing.T) {
 	do(t, l.Settle())
 	do(t, l.Campaign(1))
 	do(t, l.Settle())
-	do(t, l.Isolate(1))
+	do(t, act.Isolate(l.Sim, 1))
 	do(t, l.Put("x", "OLD", 0))
-	do(t, l.Ready(1))
+	do(t, act.Ready(l.Sim, 1))
 	do(t, l.Close())
 
 	l, err = cluster.New(setting.Defaults(), dir)
@@ -438,7 +439,7 @@ func TestANodeWithLostFilesDoesNotStartEmpty(t *testing.T) {
 
 func TestAFullDiskStopsTheNode(t *testing.T) {
 	l := withLeader(t, nil)
-	do(t, l.FailDisk(1, view.SaveWAL))
+	do(t, act.FailDisk(l.Sim, 1, view.SaveWAL))
 	since := l.Len()
 	do(t, l.Put("x", "1", 0))
 	do(t, l.Settle())
@@ -448,21 +449,21 @@ func TestAFullDiskStopsTheNode(t *testing.T) {
 	if happened(l, since, "acknowledged") || happened(l, since, "n1 sent") {
 		t.Error("n1 acknowledged or sent an entry that it had not saved")
 	}
-	do(t, l.Restart(1))
-	do(t, l.Run(40))
+	do(t, act.Restart(l.Sim, 1))
+	do(t, act.Run(l.Sim, 40))
 	if !l.View().Node(1).Up {
 		t.Error("n1 does not restart")
 	}
-	if err := l.FailDisk(1, view.Send); err == nil || !strings.Contains(err.Error(), "does not write to the disk") {
+	if err := act.FailDisk(l.Sim, 1, view.Send); err == nil || !strings.Contains(err.Error(), "does not write to the disk") {
 		t.Errorf("error is %v", err)
 	}
 }
 
 func TestANewNodeReachesTheNodesThatAreNotIsolated(t *testing.T) {
 	l := withLeader(t, nil)
-	do(t, l.Isolate(3))
-	do(t, l.Add(4, false))
-	do(t, l.Run(10))
+	do(t, act.Isolate(l.Sim, 3))
+	do(t, act.Add(l.Sim, 4, false))
+	do(t, act.Run(l.Sim, 10))
 	if l.View().Node(4).Log.Last() == 0 {
 		t.Error("n4 has received no entries")
 	}
@@ -473,8 +474,8 @@ func TestANewNodeReachesTheNodesThatAreNotIsolated(t *testing.T) {
 func TestTickAllFinishesTheCurrentRoundFirst(t *testing.T) {
 	l := start(t, nil)
 	do(t, l.Settle())
-	do(t, l.Until(func(v *view.View) (bool, error) { return v.Node(1).ElectionElapsed == 3, nil }, 20))
-	do(t, l.TickAll(2))
+	do(t, act.Until(l.Sim, func(v *view.View) (bool, error) { return v.Node(1).ElectionElapsed == 3, nil }, 20))
+	do(t, act.TickAll(l.Sim, 2))
 	for id := view.NodeID(1); id <= 3; id++ {
 		if got := l.View().Node(id).ElectionElapsed; got != 5 {
 			t.Errorf("electionElapsed of %v is %d, want 5", id, got)
@@ -491,11 +492,11 @@ func TestNodesThatAreNotLearnersAreVoters(t *testing.T) {
 
 func TestUpcomingSaysThatARemovedNodeStops(t *testing.T) {
 	l := withLeader(t, func(s *setting.Settings) { s.Linger = 2 })
-	do(t, l.Remove(1))
+	do(t, act.Remove(l.Sim, 1))
 	next := ""
 	for l.View().Node(1).Up {
 		next = l.Upcoming().String()
-		do(t, l.Next(1))
+		do(t, act.Next(l.Sim, 1))
 	}
 	if next != "n1 stops, because it was removed" {
 		t.Errorf("before n1 stopped, the upcoming step was %q", next)
@@ -505,19 +506,19 @@ func TestUpcomingSaysThatARemovedNodeStops(t *testing.T) {
 func TestTheClusterContinuesAfterItsOnlyNodeCrashed(t *testing.T) {
 	l := withLeader(t, func(s *setting.Settings) { s.Nodes = 1 })
 	do(t, l.Put("x", "1", 0))
-	do(t, l.CrashAt(1, view.Publish, false))
-	do(t, l.Run(20))
-	do(t, l.Restart(1))
-	do(t, l.Run(40))
+	do(t, act.CrashAt(l.Sim, 1, view.Publish, false))
+	do(t, act.Run(l.Sim, 20))
+	do(t, act.Restart(l.Sim, 1))
+	do(t, act.Run(l.Sim, 40))
 	if value(l, 1, "x") != "1" {
 		t.Errorf("n1 has %v", l.View().Node(1).KV.Map())
 	}
-	do(t, l.CrashAt(1, view.Send, false))
-	var timeout *cluster.Timeout
-	if err := l.Until(func(v *view.View) (bool, error) { return false, nil }, 30); !errors.As(err, &timeout) {
+	do(t, act.CrashAt(l.Sim, 1, view.Send, false))
+	var timeout *view.Timeout
+	if err := act.Until(l.Sim, func(v *view.View) (bool, error) { return false, nil }, 30); !errors.As(err, &timeout) {
 		t.Errorf("error is %v", err)
 	}
-	if err := l.Run(1); l.View().Node(1).Up == (err != nil) {
+	if err := act.Run(l.Sim, 1); l.View().Node(1).Up == (err != nil) {
 		t.Errorf("n1 is up: %v, error is %v", l.View().Node(1).Up, err)
 	}
 }
@@ -526,17 +527,17 @@ func TestErrorsSayWhatIsAllowed(t *testing.T) {
 	l := start(t, nil)
 	do(t, l.Crash(3, false))
 	for want, err := range map[string]error{
-		"tick: unknown node 7; nodes are 1, 2, 3":    l.Tick(7, 1),
-		"tick: n3 is down; these nodes are up: 1, 2": l.Tick(3, 1),
-		"restart: n1 is up; these nodes are down: 3": l.Restart(1),
-		"timeout: 25 ticks is out of range; with election=10, 10-19 is allowed; \"cluster election=N\" starts a cluster with another range": l.SetTimeout(1, 25),
-		`deliver: no message in flight matches "#9"; in flight: none`:                                                                       l.Deliver(cluster.Which{ID: 9}),
-		"partition: n1 is in two groups; each node is in one":                                                                               l.Partition([][]view.NodeID{{1}, {1, 2}}),
-		"cut: a node has no link to itself; give two different nodes":                                                                       l.Cut(view.Link{From: 1, To: 1}),
-		"add: node 12 is out of range; 1-9 is allowed":                                                                                      l.Add(12, false),
-		"link: loss=101% is out of range; 0%-100% is allowed":                                                                               l.SetLink(view.LinkRule{LossPercent: 101}),
-		"link: delay=3..2 is out of range; 0-1000 is allowed, the smaller one first":                                                        l.SetLink(view.LinkRule{MinDelay: 3, MaxDelay: 2}),
-		`change: no node is given; give +N, ~N or -N, or use "leave-joint"`:                                                                 l.Change(nil, 0),
+		"tick: unknown node 7; nodes are 1, 2, 3":    act.Tick(l.Sim, 7, 1),
+		"tick: n3 is down; these nodes are up: 1, 2": act.Tick(l.Sim, 3, 1),
+		"restart: n1 is up; these nodes are down: 3": act.Restart(l.Sim, 1),
+		"timeout: 25 ticks is out of range; with election=10, 10-19 is allowed; \"cluster election=N\" starts a cluster with another range": act.SetTimeout(l.Sim, 1, 25),
+		`deliver: no message in flight matches "#9"; in flight: none`:                                                                       act.Deliver(l.Sim, act.Which{ID: 9}),
+		"partition: n1 is in two groups; each node is in one":                                                                               act.Partition(l.Sim, [][]view.NodeID{{1}, {1, 2}}),
+		"cut: a node has no link to itself; give two different nodes":                                                                       act.Cut(l.Sim, view.Link{From: 1, To: 1}),
+		"add: node 12 is out of range; 1-9 is allowed":                                                                                      act.Add(l.Sim, 12, false),
+		"link: loss=101% is out of range; 0%-100% is allowed":                                                                               act.SetLink(l.Sim, view.LinkRule{LossPercent: 101}),
+		"link: delay=3..2 is out of range; 0-1000 is allowed, the smaller one first":                                                        act.SetLink(l.Sim, view.LinkRule{MinDelay: 3, MaxDelay: 2}),
+		`change: no node is given; give +N, ~N or -N, or use "leave-joint"`:                                                                 act.Change(l.Sim, 0, nil, 0),
 		"cluster: nodes=10 is out of range; 1-9 is allowed":                                                                                 setting.Settings{Nodes: 10}.Validate(),
 		"cluster: voters= and learners= need index=: they are the configuration of a snapshot at that index":                                withVoters().Validate(),
 	} {

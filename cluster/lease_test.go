@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/act"
 	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
@@ -15,10 +16,10 @@ func TestAVoteThatTheLeaseForbidsIsAnEvent(t *testing.T) {
 		l := withLeader(t, func(s *setting.Settings) { s.CheckQuorum, s.PreVote = true, preVote })
 		do(t, l.Campaign(3))
 		do(t, l.Settle())
-		do(t, l.Transfer(2))
+		do(t, act.Transfer(l.Sim, 2))
 		do(t, l.Settle())
 		ignored := 0
-		l.Walk(0, func(step int, events []view.Event) bool {
+		l.Kept().Walk(0, func(step int, events []view.Event) bool {
 			var hasEvent, hasLine bool
 			for _, e := range events {
 				if e.Kind == view.VoteIgnored {

@@ -9,6 +9,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster"
+	"raftviz/cluster/act"
 	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/rule"
@@ -35,22 +36,22 @@ func (c purgeCase) leadToSnapshot(l *cluster.Lab, check func(error)) {
 	check(l.Put("k", "1", 0))
 	check(l.Settle())
 	if c.loop.Own {
-		check(l.SetLoop(c.loop, 3))
+		check(act.SetLoop(l.Sim, c.loop, 3, false))
 	}
 	if c.broken != rule.None {
-		check(l.Violate(c.broken, 3))
+		check(act.Violate(l.Sim, c.broken, 3))
 	}
 	if !c.isReceived {
 		check(l.Put("k", "2", 0))
 		return
 	}
-	check(l.Isolate(3))
+	check(act.Isolate(l.Sim, 3))
 	check(l.Put("k", "2", 0))
 	check(l.Put("k", "3", 0))
 	check(l.Settle())
-	check(l.Compact(1, 11, pin.Pin{}))
-	check(l.Heal())
-	check(l.Tick(1, 1))
+	check(act.Compact(l.Sim, 1, 11, pin.Pin{}))
+	check(act.Heal(l.Sim))
+	check(act.Tick(l.Sim, 1, 1))
 }
 
 // restarted is the state of n3 after a crash and a restart.
@@ -73,7 +74,7 @@ func (c purgeCase) run(t *testing.T, steps int, purges bool) (r restarted, segme
 	do(t, err)
 	defer l.Close()
 	if purges {
-		l.KeepSegments(1)
+		l.Sim.Dir.KeepSegments(1)
 	}
 	do(t, l.Settle())
 	do(t, l.Campaign(1))
@@ -88,7 +89,7 @@ func (c purgeCase) run(t *testing.T, steps int, purges bool) (r restarted, segme
 		if l.Step(i).Node == 3 {
 			steps--
 		}
-		for _, m := range l.InFlight() {
+		for _, m := range l.Sim.Net.InFlight() {
 			if m.From == 3 && m.Type == raftpb.MsgAppResp && !m.Reject {
 				r.acknowledged = max(r.acknowledged, m.Index)
 			}
@@ -102,10 +103,10 @@ func (c purgeCase) run(t *testing.T, steps int, purges bool) (r restarted, segme
 	ended = !errors.Is(l.Settle(), stop)
 	l.Watch(nil)
 	check(l.Crash(3, c.power))
-	check(l.Restart(3))
+	check(act.Restart(l.Sim, 3))
 	n := l.Node(3)
 	r.up, r.term, r.commit, r.snapshot, r.last = n.Up, n.Term, n.Commit, n.Log.Compacted, n.Log.Last()
-	files, err := l.Disk(3)
+	files, err := act.ListFiles(l.Sim, 3, l.Len()-1)
 	do(t, err)
 	return r, len(files.Segments), ended
 }

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"raftviz/cluster"
+	"raftviz/cluster/act"
 	"raftviz/cluster/disk"
 	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
@@ -26,13 +27,13 @@ func TestANodeStartsFromATornWAL(t *testing.T) {
 	do(t, l.Settle())
 	do(t, l.Crash(2, false))
 	tear(t, filepath.Join(dir, "n2", "wal"))
-	files, err := l.Disk(2)
+	files, err := act.ListFiles(l.Sim, 2, l.Len()-1)
 	do(t, err)
 	left := files.Killed
 	if left.Err != nil || left.Torn == 0 {
 		t.Fatalf("the files of n2 are %+v, want a torn record and no error", left)
 	}
-	do(t, l.Restart(2))
+	do(t, act.Restart(l.Sim, 2))
 	if got := started(l); !strings.Contains(got, left.Repaired().String()) || l.View().Node(2).Log.Last() != left.Last.Index {
 		t.Errorf("the node starts with the event %q and a log up to %d, want %+v", got, l.View().Node(2).Log.Last(), left)
 	}

@@ -3,6 +3,7 @@ package cluster_test
 import (
 	"testing"
 
+	"raftviz/cluster/act"
 	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/setting"
 )
@@ -11,16 +12,16 @@ import (
 // are saved, the files agree with the log only up to the entry before.
 func TestOverwrittenEntriesDoNotCountAsSaved(t *testing.T) {
 	l := withLeader(t, nil)
-	do(t, l.Isolate(1))
+	do(t, act.Isolate(l.Sim, 1))
 	do(t, l.Put("x", "lost", 1))
 	do(t, l.Put("y", "lost", 1))
 	do(t, l.Settle())
 	last := l.View().Node(1).Disk.Last
 	do(t, l.Campaign(2))
 	do(t, l.Settle())
-	do(t, l.Heal())
+	do(t, act.Heal(l.Sim))
 	since := l.Len()
-	do(t, l.Run(2))
+	do(t, act.Run(l.Sim, 2))
 
 	steps := 0
 	for i := since; i < l.Len(); i++ {
@@ -43,14 +44,14 @@ func TestOverwrittenEntriesDoNotCountAsSaved(t *testing.T) {
 
 func TestAReceivedSnapshotDoesNotCountAsSaved(t *testing.T) {
 	l := withLeader(t, func(s *setting.Settings) { s.CatchUp = 0 })
-	do(t, l.Isolate(1))
+	do(t, act.Isolate(l.Sim, 1))
 	do(t, l.Put("x", "lost", 1))
 	do(t, l.Put("y", "lost", 1))
 	do(t, l.Campaign(2))
 	do(t, l.Settle())
-	do(t, l.Snapshot(2, pin.Pin{}))
-	do(t, l.Heal())
-	do(t, l.Run(5))
+	do(t, act.Snapshot(l.Sim, 2, pin.Pin{}))
+	do(t, act.Heal(l.Sim))
+	do(t, act.Run(l.Sim, 5))
 
 	for i := range l.Len() {
 		if n := l.Step(i).View.Node(1); n.AwaitsSnapshot() {
@@ -68,7 +69,7 @@ func TestARestartDoesNotVote(t *testing.T) {
 	l := withLeader(t, nil)
 	do(t, l.Crash(2, false))
 	since := l.Len()
-	do(t, l.Restart(2))
+	do(t, act.Restart(l.Sim, 2))
 	if vote := l.View().Node(2).Vote; vote != 1 {
 		t.Errorf("the restarted node has voted for n%d, want n1", vote)
 	}
@@ -81,7 +82,7 @@ func TestAVoteForTheSameCandidateInALaterTermIsAnEvent(t *testing.T) {
 	l := withLeader(t, nil)
 	do(t, l.Crash(3, false))
 	do(t, l.Crash(1, false))
-	do(t, l.Restart(1))
+	do(t, act.Restart(l.Sim, 1))
 	do(t, l.Settle())
 	since := l.Len()
 	do(t, l.Campaign(1))

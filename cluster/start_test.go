@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"raftviz/cluster"
+	"raftviz/cluster/act"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
@@ -31,7 +32,7 @@ func withSnapshot(t *testing.T, broken ...rule.Rule) (l *cluster.Lab, dir string
 		}
 	})
 	for _, r := range broken {
-		must(t, l.Violate(r, 3))
+		must(t, act.Violate(l.Sim, r, 3))
 	}
 	must(t, l.Settle())
 	must(t, l.Campaign(1))
@@ -65,10 +66,10 @@ func TestACrashBetweenTwoStagesOfAStartLeavesTheFilesAsTheyWere(t *testing.T) {
 	before := files(t, dir)
 	for done := range len(view.StartStages()) {
 		for _, power := range []bool{false, true} {
-			must(t, l.RestartInStages(3))
+			must(t, act.RestartInStages(l.Sim, 3))
 			for range done {
 				if !l.View().Node(3).Up {
-					must(t, l.Stage(3, 1))
+					must(t, act.Stage(l.Sim, 3, 1))
 				}
 			}
 			if up := l.View().Node(3).Up; up != (done == len(view.StartStages())-1) {
@@ -87,8 +88,8 @@ func TestALossOfPowerDuringAStartLosesWhatWasNotFsynced(t *testing.T) {
 	for _, s := range view.StartStages() {
 		l, _ := withSnapshot(t, rule.NoFsync)
 		last := l.View().Node(3).Log.Last()
-		must(t, l.CrashAt(3, s, true))
-		must(t, l.Restart(3))
+		must(t, act.CrashAt(l.Sim, 3, s, true))
+		must(t, act.Restart(l.Sim, 3))
 		if n := l.View().Node(3); n.Up || n.Log.Last() >= last {
 			t.Errorf("%v: n3 still has its log up to index %d", s, n.Log.Last())
 		}
@@ -101,9 +102,9 @@ func TestAStartInStagesEndsLikeOneInOneStep(t *testing.T) {
 	for _, broken := range [][]rule.Rule{nil, {rule.ForgetVoteOnRestart}, {rule.LoadSnapshotLate}, {rule.WaitForNil}} {
 		fast, _ := withSnapshot(t, broken...)
 		slow, _ := withSnapshot(t, broken...)
-		_ = fast.Restart(3) // a broken rule can violate a property
-		must(t, slow.RestartInStages(3))
-		_ = slow.Ready(3)
+		_ = act.Restart(fast.Sim, 3) // a broken rule can violate a property
+		must(t, act.RestartInStages(slow.Sim, 3))
+		_ = act.Ready(slow.Sim, 3)
 		want, got := fast.View().Node(3), slow.View().Node(3)
 		if !got.Up || !reflect.DeepEqual(got, want) {
 			t.Errorf("%v: after a start in stages, n3 is\n%+v\nwant\n%+v", broken, got, want)
@@ -114,14 +115,14 @@ func TestAStartInStagesEndsLikeOneInOneStep(t *testing.T) {
 func TestANodeThatTakesTheNilForASnapshotNeverServes(t *testing.T) {
 	t.Parallel()
 	l, _ := withSnapshot(t, rule.WaitForNil)
-	_ = l.Restart(3) // its store is empty, which violates a property
-	must(t, l.TickAll(1))
-	_ = l.Run(5)
+	_ = act.Restart(l.Sim, 3) // its store is empty, which violates a property
+	must(t, act.TickAll(l.Sim, 1))
+	_ = act.Run(l.Sim, 5)
 	n := l.View().Node(3)
 	if !n.WaitsForNil || n.Applied != l.View().Node(1).Applied {
 		t.Fatalf("n3 has applied index %d, and WaitsForNil is %v", n.Applied, n.WaitsForNil)
 	}
-	must(t, l.Get("key0", 3))
+	must(t, act.Get(l.Sim, "key0", 3))
 	if l.Step(l.Len()-1).Refusal() == nil {
 		t.Error("n3 has answered a get")
 	}

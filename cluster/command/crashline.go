@@ -3,8 +3,8 @@ package command
 import (
 	"strings"
 
-	"raftviz/cluster"
 	"raftviz/cluster/debuggee"
+	"raftviz/cluster/processes"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -52,7 +52,7 @@ func checkCrash(_ *Spec, a Args) error {
 	return nil
 }
 
-func lineCrash(a Args) (c cluster.LineCrash, isAtLine bool) {
+func lineCrash(a Args) (c processes.LineCrash, isAtLine bool) {
 	if c.At, isAtLine = a["at"].(view.Source); isAtLine {
 		c.Node, c.Step, c.Count = a.Node("N"), a.Int("step"), max(a.Int("count"), 1)
 	}
@@ -60,7 +60,7 @@ func lineCrash(a Args) (c cluster.LineCrash, isAtLine bool) {
 }
 
 // CrashInStep returns the plan of a command "crash" that names its step. ok is false for other commands.
-func (c Command) CrashInStep() (plan cluster.LineCrash, ok bool) {
+func (c Command) CrashInStep() (plan processes.LineCrash, ok bool) {
 	plan, ok = lineCrash(c.Args)
 	return plan, ok && plan.Step != debuggee.AnyStep
 }

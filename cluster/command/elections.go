@@ -2,6 +2,7 @@ package command
 
 import (
 	"raftviz/cluster"
+	"raftviz/cluster/act"
 	"raftviz/cluster/setting"
 )
 
@@ -14,7 +15,7 @@ var electionSpecs = []*Spec{
 		Examples: []string{"campaign 2"},
 		guessed:  "elect election vote request-vote candidate hup start-election become-leader make-leader",
 		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, withPrograms},
-		Run:      func(l *cluster.Lab, a Args) error { return l.Campaign(a.Node("N")) },
+		Run:      func(l *cluster.Lab, a Args) error { return act.Campaign(l.Sim, a.Node("N")) },
 	},
 	{
 		Name:    "forget-leader",
@@ -24,7 +25,7 @@ var electionSpecs = []*Spec{
 			"election timeout after the leader's last message. A program that knows that the leader is dead can end this wait.",
 		Examples: []string{"forget-leader 2"},
 		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, needsOwnNode},
-		Run:      func(l *cluster.Lab, a Args) error { return l.ForgetLeader(a.Node("N")) },
+		Run:      func(l *cluster.Lab, a Args) error { return act.ForgetLeader(l.Sim, a.Node("N")) },
 	},
 	{
 		Name:    "timeout",
@@ -35,6 +36,6 @@ var electionSpecs = []*Spec{
 		Examples: []string{"timeout 1 12"},
 		guessed:  "timer expire election-timeout",
 		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, withPrograms},
-		Run:      func(l *cluster.Lab, a Args) error { return l.SetTimeout(a.Node("N"), a.Int("TICKS")) },
+		Run:      func(l *cluster.Lab, a Args) error { return act.SetTimeout(l.Sim, a.Node("N"), a.Int("TICKS")) },
 	},
 }

@@ -7,6 +7,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster"
+	"raftviz/cluster/act"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -26,9 +27,9 @@ var memberSpecs = []*Spec{
 		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, withPrograms},
 		Run: func(l *cluster.Lab, a Args) error {
 			if a.Bool("again") {
-				return l.AddAgain(a.Node("N"), a.Bool("learner"))
+				return act.AddAgain(l.Sim, a.Node("N"), a.Bool("learner"))
 			}
-			return l.Add(a.Node("N"), a.Bool("learner"))
+			return act.Add(l.Sim, a.Node("N"), a.Bool("learner"))
 		},
 	},
 	{
@@ -38,7 +39,7 @@ var memberSpecs = []*Spec{
 		Examples: []string{"promote 4"},
 		guessed:  "voter",
 		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, needsRequest},
-		Run:      func(l *cluster.Lab, a Args) error { return l.Promote(a.Node("N")) },
+		Run:      func(l *cluster.Lab, a Args) error { return act.Promote(l.Sim, a.Node("N")) },
 	},
 	{
 		Name:     "remove",
@@ -48,7 +49,7 @@ var memberSpecs = []*Spec{
 		Examples: []string{"remove 3"},
 		guessed:  "rm leave kick evict shrink decommission delete-node delete-member del-node",
 		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, withPrograms},
-		Run:      func(l *cluster.Lab, a Args) error { return l.Remove(a.Node("N")) },
+		Run:      func(l *cluster.Lab, a Args) error { return act.Remove(l.Sim, a.Node("N")) },
 	},
 	{
 		Name: "change",
@@ -66,7 +67,7 @@ var memberSpecs = []*Spec{
 		guessed:  "conf-change reconfigure reconfig membership joint demote replace",
 		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, needsRequest},
 		Run: func(l *cluster.Lab, a Args) error {
-			return l.ChangeVia(a.Node("via"), a["+4 ~5 -1"].([]raftpb.ConfChangeSingle), transitions[a.Text("auto|implicit|explicit")])
+			return act.Change(l.Sim, a.Node("via"), a["+4 ~5 -1"].([]raftpb.ConfChangeSingle), transitions[a.Text("auto|implicit|explicit")])
 		},
 	},
 	{
@@ -75,7 +76,7 @@ var memberSpecs = []*Spec{
 		Summary:  "propose to leave the joint configuration",
 		Examples: []string{"leave-joint"},
 		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, needsRequest},
-		Run:      func(l *cluster.Lab, a Args) error { return l.LeaveJointVia(a.Node("via")) },
+		Run:      func(l *cluster.Lab, a Args) error { return act.LeaveJoint(l.Sim, a.Node("via")) },
 	},
 	{
 		Name:     "transfer",
@@ -84,7 +85,7 @@ var memberSpecs = []*Spec{
 		Examples: []string{"transfer 2"},
 		guessed:  "move-leader step-down resign abdicate handover takeover failover",
 		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, withPrograms},
-		Run:      func(l *cluster.Lab, a Args) error { return l.Transfer(a.Node("N")) },
+		Run:      func(l *cluster.Lab, a Args) error { return act.Transfer(l.Sim, a.Node("N")) },
 	},
 }
 

@@ -9,6 +9,7 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 
 	"raftviz/cluster"
+	"raftviz/cluster/act"
 	"raftviz/cluster/say"
 	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
@@ -28,7 +29,7 @@ var messageSpecs = []*Spec{
 		Examples: []string{"deliver #41", "deliver 1->3", "deliver 1->3 MsgApp", "deliver MsgVote", "deliver ->3", "deliver all"},
 		guessed:  "send receive recv",
 		traits:   traits{onNodes, Delivers, keepsClock, causesNoFault, withPrograms},
-		Run:      func(l *cluster.Lab, a Args) error { return l.Deliver(a["WHICH"].(cluster.Which)) },
+		Run:      func(l *cluster.Lab, a Args) error { return act.Deliver(l.Sim, a["WHICH"].(act.Which)) },
 	},
 	{
 		Name:     "drop",
@@ -38,7 +39,7 @@ var messageSpecs = []*Spec{
 		Examples: []string{"drop #41", "drop 1->3 MsgHeartbeat"},
 		guessed:  "lose discard",
 		traits:   traits{onNodes, DropsMessages, keepsClock, causesFault, withPrograms},
-		Run:      func(l *cluster.Lab, a Args) error { return l.Drop(a["WHICH"].(cluster.Which)) },
+		Run:      func(l *cluster.Lab, a Args) error { return act.Drop(l.Sim, a["WHICH"].(act.Which)) },
 	},
 	{
 		Name:     "duplicate",
@@ -48,7 +49,7 @@ var messageSpecs = []*Spec{
 		Examples: []string{"duplicate #41", "duplicate MsgApp"},
 		guessed:  "dup resend",
 		traits:   traits{onNodes, DefersMessages, keepsClock, causesFault, withPrograms},
-		Run:      func(l *cluster.Lab, a Args) error { return l.Duplicate(a["WHICH"].(cluster.Which)) },
+		Run:      func(l *cluster.Lab, a Args) error { return act.Duplicate(l.Sim, a["WHICH"].(act.Which)) },
 	},
 	{
 		Name:     "delay",
@@ -58,7 +59,7 @@ var messageSpecs = []*Spec{
 		Examples: []string{"delay #41 3", "delay 1->3 MsgApp 5"},
 		guessed:  "hold postpone reorder",
 		traits:   traits{onNodes, DefersMessages, keepsClock, causesFault, withPrograms},
-		Run:      func(l *cluster.Lab, a Args) error { return l.Delay(a["WHICH"].(cluster.Which), a.Int("TICKS")) },
+		Run:      func(l *cluster.Lab, a Args) error { return act.Delay(l.Sim, a["WHICH"].(act.Which), a.Int("TICKS")) },
 	},
 	{
 		Name: "link",
@@ -75,7 +76,7 @@ var messageSpecs = []*Spec{
 		guessed:  "latency lag loss slow jitter network net netem",
 		traits:   traits{onNodes, SetsLink, keepsClock, causesFault, withPrograms},
 		remark:   remarkOnLink,
-		Run:      func(l *cluster.Lab, a Args) error { return l.SetLink(linkRule(l, a)) },
+		Run:      func(l *cluster.Lab, a Args) error { return act.SetLink(l.Sim, linkRule(l, a)) },
 	},
 	{
 		Name:     "cut",
@@ -86,7 +87,7 @@ var messageSpecs = []*Spec{
 		guessed:  "block unlink sever",
 		traits:   traits{onNodes, ownEffect, keepsClock, causesFault, withPrograms},
 		remark:   remarkOnCut,
-		Run:      func(l *cluster.Lab, a Args) error { return l.Cut(a["1->2"].(view.Link)) },
+		Run:      func(l *cluster.Lab, a Args) error { return act.Cut(l.Sim, a["1->2"].(view.Link)) },
 	},
 	{
 		Name:     "mend",
@@ -95,7 +96,7 @@ var messageSpecs = []*Spec{
 		Examples: []string{"mend 1->2"},
 		guessed:  "unblock uncut",
 		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, withPrograms},
-		Run:      func(l *cluster.Lab, a Args) error { return l.Mend(a["1->2"].(view.Link)) },
+		Run:      func(l *cluster.Lab, a Args) error { return act.Mend(l.Sim, a["1->2"].(view.Link)) },
 	},
 	{
 		Name:    "unreachable",
@@ -105,7 +106,7 @@ var messageSpecs = []*Spec{
 			"replicate, it changes the state to probe. The link itself does not change.",
 		Examples: []string{"unreachable 1->2"},
 		traits:   traits{onNodes, ownEffect, keepsClock, causesFault, withPrograms},
-		Run:      func(l *cluster.Lab, a Args) error { return l.ReportUnreachable(a["1->2"].(view.Link)) },
+		Run:      func(l *cluster.Lab, a Args) error { return act.ReportUnreachable(l.Sim, a["1->2"].(view.Link)) },
 	},
 	{
 		Name:     "send-snapshot",
@@ -115,7 +116,7 @@ var messageSpecs = []*Spec{
 		Examples: []string{"send-snapshot 1->2"},
 		guessed:  "install-snapshot",
 		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, needsOwnNode},
-		Run:      func(l *cluster.Lab, a Args) error { return l.SendSnapshot(a["1->2"].(view.Link)) },
+		Run:      func(l *cluster.Lab, a Args) error { return act.SendSnapshot(l.Sim, a["1->2"].(view.Link)) },
 	},
 	{
 		Name:    "report-snapshot",
@@ -130,7 +131,7 @@ var messageSpecs = []*Spec{
 			if a.Bool("failed") {
 				status = raft.SnapshotFailure
 			}
-			return l.ReportSnapshot(a["1->2"].(view.Link), status)
+			return act.ReportSnapshot(l.Sim, a["1->2"].(view.Link), status)
 		},
 	},
 	{
@@ -143,7 +144,7 @@ var messageSpecs = []*Spec{
 		guessed:  "split netsplit split-brain separate divide",
 		traits:   traits{onNodes, ownEffect, keepsClock, causesFault, withPrograms},
 		remark:   remarkOnPartition,
-		Run:      func(l *cluster.Lab, a Args) error { return l.Partition(a["1,2 | 3"].([][]view.NodeID)) },
+		Run:      func(l *cluster.Lab, a Args) error { return act.Partition(l.Sim, a["1,2 | 3"].([][]view.NodeID)) },
 	},
 	{
 		Name:     "isolate",
@@ -154,7 +155,7 @@ var messageSpecs = []*Spec{
 		guessed:  "disconnect unplug offline blackhole detach",
 		traits:   traits{onNodes, ownEffect, keepsClock, causesFault, withPrograms},
 		remark:   remarkOnIsolate,
-		Run:      func(l *cluster.Lab, a Args) error { return l.Isolate(a.Node("N")) },
+		Run:      func(l *cluster.Lab, a Args) error { return act.Isolate(l.Sim, a.Node("N")) },
 	},
 	{
 		Name:     "heal",
@@ -163,7 +164,7 @@ var messageSpecs = []*Spec{
 		Examples: []string{"heal"},
 		guessed:  "reconnect connect rejoin unpartition unisolate merge online fix repair",
 		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, withPrograms},
-		Run:      func(l *cluster.Lab, _ Args) error { return l.Heal() },
+		Run:      func(l *cluster.Lab, _ Args) error { return act.Heal(l.Sim) },
 	},
 }
 

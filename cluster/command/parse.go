@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"raftviz/cluster"
+	"raftviz/cluster/act"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -337,7 +338,7 @@ func (c Command) Do(l *cluster.Lab) (output say.Sayer, err error) {
 // Replay runs the command again, and stops it after this number of steps, at least 1. It then returns
 // nil, or a *cluster.Violated if the last step violates a safety property.
 func (c Command) Replay(l *cluster.Lab, steps int) error {
-	return l.RunSteps(steps, func() error { return c.Spec.Run(l, c.Args) })
+	return act.RunSteps(l.Sim, steps, func() error { return c.Spec.Run(l, c.Args) })
 }
 
 // String returns the command's canonical text, without arguments that have their defaults.

@@ -24,7 +24,7 @@ func showLines(l *cluster.Lab, at int, id view.NodeID) (say.Sayer, error) {
 	if err := linetext.CheckRecording(l.Program()); err != nil {
 		return nil, say.Errorf("%s: %w", "show", err)
 	}
-	log, command := l.Lines(id), l.Step(at).Command
+	log, command := l.Processes().Lines(id), l.Step(at).Command
 	first := at
 	for first > l.Oldest() && l.Step(first-1).Command == command {
 		first--
@@ -44,10 +44,10 @@ func showVariables(l *cluster.Lab, at int, id view.NodeID) (say.Sayer, error) {
 	if err := linetext.CheckRecording(l.Program()); err != nil {
 		return nil, say.Errorf("%s: %w", "show", err)
 	}
-	if l.Lines(id).After(at) == nil {
+	if l.Processes().Lines(id).After(at) == nil {
 		return say.Line("%v is down, so it has no variables", id), nil
 	}
-	return linetext.Variables(l.Lines(id), at), nil
+	return linetext.Variables(l.Processes().Lines(id), at), nil
 }
 
 // printVariable runs the command "print" for a variable of a program.
@@ -61,7 +61,7 @@ func printVariable(l *cluster.Lab, at int, wanted *stoppoint.Variable) (say.Saye
 		if wanted.Node != 0 && wanted.Node != n.ID {
 			continue
 		}
-		found, where := findVariable(l.Lines(n.ID), at, wanted.Name)
+		found, where := findVariable(l.Processes().Lines(n.ID), at, wanted.Name)
 		for _, v := range found {
 			t.Row(n.ID, v.Name, linetext.Value(v), where)
 			isFound = true
@@ -76,7 +76,7 @@ func printVariable(l *cluster.Lab, at int, wanted *stoppoint.Variable) (say.Saye
 
 // CheckReadable returns the error of a command if a program that records its lines has shown only the type of a variable.
 func CheckReadable(command string, l *cluster.Lab, name string) error {
-	logs := say.Each(l.View().Nodes, func(n *view.Node) *linelog.Log { return l.Lines(n.ID) })
+	logs := say.Each(l.View().Nodes, func(n *view.Node) *linelog.Log { return l.Processes().Lines(n.ID) })
 	if typeName := linelog.TypeOnly(logs, name); typeName != "" {
 		return say.Errorf(`%s: raftviz records only the type of %s %s; "breakpoint FILE:LINE" stops at a line that uses it`, command, name, typeName)
 	}

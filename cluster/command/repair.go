@@ -2,6 +2,7 @@ package command
 
 import (
 	"raftviz/cluster"
+	"raftviz/cluster/fromcopies"
 	"raftviz/cluster/say"
 )
 
@@ -14,7 +15,7 @@ var repairSpecs = []*Spec{
 		Examples: []string{"plan"},
 		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, needsOtherCluster},
 		Look: func(l *cluster.Lab, at int, _ Args) (say.Sayer, error) {
-			plan, err := l.Plan(at)
+			plan, err := fromcopies.Plan(l.Sim, at)
 			if err != nil {
 				return nil, err
 			}
@@ -26,6 +27,6 @@ var repairSpecs = []*Spec{
 		Summary:  "end etcd's alarms NOSPACE and CORRUPT, in a lab from data directories",
 		Examples: []string{"disarm"},
 		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, needsOtherCluster},
-		Run:      func(l *cluster.Lab, _ Args) error { return l.Disarm() },
+		Run:      func(l *cluster.Lab, _ Args) error { return fromcopies.Disarm(l.Sim) },
 	},
 }

@@ -33,7 +33,7 @@ func whyLast(l *cluster.Lab, at int, kind view.RequestKind) (say.Sayer, error) {
 
 // whyRequest explains a put or a read. The answer is about the entry of a put, as long as a running node has that.
 func whyRequest(l *cluster.Lab, at int, r *view.Request) (say.Sayer, error) {
-	story, err := l.Trace(r.Key, r.ID, at)
+	story, err := trace.Of(l.History, r.Key, r.ID, at)
 	if err != nil {
 		return nil, err
 	}

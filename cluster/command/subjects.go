@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftviz/cluster"
+	"raftviz/cluster/explain/trace"
 	"raftviz/cluster/explain/why"
 	"raftviz/cluster/explain/whycause"
 	"raftviz/cluster/nodefacts"
@@ -86,7 +87,7 @@ func newestWaiting(l *cluster.Lab, v *view.View, kind view.RequestKind) *view.Re
 		if r.Kind != kind || v.Node(r.Node) == nil {
 			continue
 		}
-		if _, err := l.Trace(r.Key, r.ID, v.Step); err != nil {
+		if _, err := trace.Of(l.History, r.Key, r.ID, v.Step); err != nil {
 			return nil
 		}
 		return r

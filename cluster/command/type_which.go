@@ -9,7 +9,7 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster"
+	"raftviz/cluster/act"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -18,9 +18,9 @@ import (
 var which = &Type{
 	names:      true,
 	allowed:    say.Word("#41, 1->3, ->3, 1->3 MsgApp, MsgApp or all"),
-	zero:       cluster.Which{},
+	zero:       act.Which{},
 	read:       readWhich,
-	write:      func(value any) string { return value.(cluster.Which).String() },
+	write:      func(value any) string { return value.(act.Which).String() },
 	candidates: whichWords,
 }
 
@@ -28,13 +28,13 @@ func readWhich(words []string) (any, int, error) {
 	first := words[0]
 	switch {
 	case first == "all":
-		return cluster.Which{}, 1, nil
+		return act.Which{}, 1, nil
 	case strings.HasPrefix(first, "#"):
 		id, err := readNumber(first[1:], 1, math.MaxInt32)
 		if err != nil {
 			return nil, 1, isNot("a message's number", say.New("it is written as #41"))
 		}
-		return cluster.Which{ID: id}, 1, nil
+		return act.Which{ID: id}, 1, nil
 	case strings.Contains(first, "->"):
 		return readLinkAndType(words)
 	}
@@ -42,11 +42,11 @@ func readWhich(words []string) (any, int, error) {
 	if !ok {
 		return nil, 1, say.Errorf("selects no messages; allowed are #41, 1->3, ->3, 1->3 MsgApp, MsgApp or all; %s", typesAllowed())
 	}
-	return cluster.Which{Type: t, Typed: true}, 1, nil
+	return act.Which{Type: t, Typed: true}, 1, nil
 }
 
 func readLinkAndType(words []string) (any, int, error) {
-	var w cluster.Which
+	var w act.Which
 	var err error
 	if to, ok := strings.CutPrefix(words[0], "->"); ok {
 		w.Link.To, err = readNode(to)

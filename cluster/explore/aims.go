@@ -237,7 +237,7 @@ func (r *aimedRun) anyRequest(id view.NodeID) {
 // keepCopy makes a copy of a message that the schedule does not deliver, and returns its number.
 func (r *aimedRun) keepCopy(m *view.Message) int {
 	r.do("duplicate #%d", m.ID)
-	flights := r.lab.InFlight()
+	flights := r.lab.View().Messages
 	id := flights[len(flights)-1].ID
 	r.do("delay #%d %d", id, setting.MaxTicks)
 	return id

@@ -201,7 +201,7 @@ func TestEachViolationFollowsABreach(t *testing.T) {
 	eachSeed(t, labtest.Size(14, labtest.Rounds(300)), func(t *testing.T, seed uint64) {
 		r := newLoopRun(seed, anyLoop)
 		harm := r.play(t)
-		if l := r.violationJudge.Lab; harm != "" && len(l.Breaches(l.Len())) == 0 {
+		if l := r.violationJudge.Lab; harm != "" && len(l.History.Breaches(l.Len())) == 0 {
 			t.Errorf("no breach comes before this: %s\n%s", harm, strings.Join(r.violationJudge.Lines, "\n"))
 		}
 	})

@@ -223,7 +223,7 @@ func (s *schedule) link() {
 
 // message delays, drops, duplicates or delivers messages of one link.
 func (s *schedule) message() {
-	c, flights := s.chance, s.lab.InFlight()
+	c, flights := s.chance, s.lab.View().Messages
 	if len(flights) == 0 {
 		s.steps(1, 6)
 		return

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftviz/cluster"
+	"raftviz/cluster/act"
 	"raftviz/cluster/command"
 	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/rule"
@@ -147,7 +147,7 @@ func (t toldRun) remarks(line int, told map[string]bool) (remarks []string) {
 			remarks = append(remarks, text)
 		}
 	}
-	hasNumber := engine.Arg[cluster.Which](engine.Parse(t.Lines[line]), "WHICH").ID != 0
+	hasNumber := engine.Arg[act.Which](engine.Parse(t.Lines[line]), "WHICH").ID != 0
 	t.eachEvent(line, line+1, func(s *view.Step, e *view.Event) {
 		switch {
 		case e.Kind == view.RuleBroken && e.Node == 0:

@@ -195,7 +195,7 @@ func (g *Goal) prepare(on *session.Session, start command.Command) error {
 
 // useFilesBeside makes the next commands find their files in the folder of a script.
 func useFilesBeside(on *session.Session, script string) {
-	on.Lab().UseFiles(userfile.Local.Beside(script))
+	on.Lab().Files = userfile.Local.Beside(script)
 }
 
 // ofMachine returns err if the machine has caused it, else nil.

@@ -8,6 +8,7 @@ package network
 import (
 	"slices"
 
+	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/internal/random"
@@ -191,4 +192,21 @@ func (n *Network) change(f func(*view.Links)) {
 	links := *n.links
 	f(&links)
 	n.links = &links
+}
+
+// Report is a report from the transport of node From to the raft of that node. If Snapshot is set,
+// Status says whether a snapshot has reached Peer. Otherwise the report says that Peer is
+// unreachable.
+type Report struct {
+	From, Peer view.NodeID
+	Snapshot   bool
+	Status     raft.SnapshotStatus
+}
+
+// SayStatus says whether a snapshot has arrived.
+func SayStatus(status raft.SnapshotStatus) *say.Text {
+	if status == raft.SnapshotFailure {
+		return say.New("failed")
+	}
+	return say.New("arrived")
 }

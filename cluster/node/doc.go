@@ -26,7 +26,7 @@
 //	Process               node.go                      Step
 //	ReportUnreachable     node.go                      ReportUnreachable
 //	ReportSnapshot        node.go                      ReportSnapshot
-//	stop                  ../fault_crashes.go          Stop
+//	stop                  ../sim/host_stop.go          Stop
 //	writeError            ../../internal/live/port.go  deliver
 //	serveRaft             ../../internal/live/port.go  open, serve
 //	stopHTTP              ../../internal/live/port.go  close

@@ -314,3 +314,9 @@ func same(a, b *raftpb.Entry) bool {
 func holds(log *view.Log, e *raftpb.Entry) bool {
 	return e.Index <= log.Compacted || same(log.Entry(e.Index), e)
 }
+
+// Violated is the error of a call that has ended early because a step violated a safety property.
+// The step is recorded, and the lab can continue. The same violation is not reported again.
+type Violated struct{ *view.Violation }
+
+func (v *Violated) Error() string { return v.String() }

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"raftviz/cluster"
+	"raftviz/cluster/explore/can"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 )
@@ -43,7 +44,7 @@ func ask(t *testing.T, setup []string, question string) []string {
 	if after, _ := s.Saved(); err != nil || after != before || len(s.Branches()) != 1 {
 		t.Fatalf("%s: the error is %v, and the session is\n%s", question, err, after)
 	}
-	way, found := output.(*Way)
+	way, found := output.(*can.Way)
 	if !found && strings.HasPrefix(say.English(output), "no: ") {
 		return []string{"no"}
 	}

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftviz/cluster"
+	"raftviz/cluster/act"
 	"raftviz/cluster/say"
 	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
@@ -56,7 +56,7 @@ func noteKey(a action) *say.Text {
 
 func noteMessage(a action) *say.Text {
 	for _, arg := range a.first().Whole().Args {
-		if which, ok := arg.(cluster.Which); ok && which.ID != 0 {
+		if which, ok := arg.(act.Which); ok && which.ID != 0 {
 			return say.New(`"%s" can mean another message in each run`, shorten(a.first()))
 		}
 	}

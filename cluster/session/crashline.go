@@ -6,6 +6,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/debuggee/linelog"
+	"raftviz/cluster/processes"
 	"raftviz/cluster/say"
 )
 
@@ -59,8 +60,8 @@ func (s *Session) crashInPast(c command.Command) (say.Sayer, error) {
 	return nil, err
 }
 
-func isAtPlan(lab *cluster.Lab, plan cluster.LineCrash, l *linelog.Line) bool {
-	return l.IsFatal && l.Line == plan.At.Line && lab.Lines(plan.Node).CountInStep(l) == plan.Count
+func isAtPlan(lab *cluster.Lab, plan processes.LineCrash, l *linelog.Line) bool {
+	return l.IsFatal && l.Line == plan.At.Line && lab.Processes().Lines(plan.Node).CountInStep(l) == plan.Count
 }
 
 // repeatUpToCrash gives a new branch its steps. Other crashes that were planned for them happen again.

@@ -4,6 +4,7 @@ import (
 	"reflect"
 	"slices"
 
+	"raftviz/cluster/act"
 	"raftviz/cluster/command"
 	"raftviz/cluster/command/show"
 	"raftviz/cluster/explain/seeds"
@@ -30,7 +31,7 @@ func (s *Session) diff(a command.Args) (say.Sayer, error) {
 		}
 	}
 	head := say.Line("step %d of %s | step %d of %s", at, left.name, with, right.name)
-	return say.Join([]say.Sayer{figures, parting, head, show.Diff(left.lab.CheckedView(at), right.lab.CheckedView(with))}, ""), nil
+	return say.Join([]say.Sayer{figures, parting, head, show.Diff(act.CheckedView(left.lab.Sim, at), act.CheckedView(right.lab.Sim, with))}, ""), nil
 }
 
 // compareTotals returns the table with the totals of two runs.

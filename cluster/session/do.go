@@ -256,7 +256,7 @@ func (s *Session) start(settings setting.Settings) (output say.Sayer, err error)
 // restrict gives a new cluster the limits of the session.
 func (s *Session) restrict(lab *cluster.Lab) {
 	lab.Keep(s.keep)
-	lab.UseFiles(s.files)
+	lab.Files = s.files
 	lab.Charge(s.limits.quota())
 }
 

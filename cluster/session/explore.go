@@ -3,11 +3,13 @@ package session
 import (
 	"runtime"
 	"slices"
+	"strings"
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
-	"raftviz/cluster/explain/harmstory"
+	"raftviz/cluster/debuggee"
 	"raftviz/cluster/explore"
+	"raftviz/cluster/explore/programsearch"
 	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -15,24 +17,6 @@ import (
 
 // exploredSteps is the length of a run of the command "explore".
 const exploredSteps = 1000
-
-// Explored is the output of the command "explore".
-type Explored struct {
-	say.Sayer
-	// Harm says how the run on the new branch ends. It is nil if the search has found no such run.
-	Harm *say.Text
-	// Breach is set if there is no Harm, but a node has breached the Ready contract in one of the Runs.
-	Breach *view.Breach
-	Runs   int
-	// Title names the harm of a user's program, whose Harm is the whole story. Otherwise it is "".
-	Title say.Word
-	// Story tells the Harm of a Ready loop or a program in plain words. Otherwise it is nil.
-	Story *explore.Story
-	// Mistake is the one of the loop that explains the Harm or the Breach. It is zero if none is known.
-	Mistake harmstory.Mistake
-	// IsPutOff is set if the search has only found mistakes that the solution of the task has too.
-	IsPutOff bool
-}
 
 // explore runs the command "explore". It searches for a short run in which the nodes violate a safety property, stop,
 // or do not recover. The nodes have the Ready loops and broken rules of the shown step. The run gets a new branch, which shows its last step.
@@ -58,41 +42,19 @@ func (s *Session) explore(a command.Args) (say.Sayer, error) {
 	if s.limits != nil {
 		o.Workers = 1 // guests share the processors
 	}
-	search := &harmSearch{options: o, ofLoop: slices.ContainsFunc(behaviour, setsLoop), solution: from.solutionLoop()}
-	if err := s.search(search); err != nil {
+	search := &explore.HarmSearch{Options: o, OfLoop: slices.ContainsFunc(behaviour, setsLoop), Solution: from.solutionLoop()}
+	if err := search.Run(s.reportProgress); err != nil {
 		return nil, say.Errorf("explore: %w", err)
 	}
-	found := search.found
-	if found == nil {
-		return search.withoutHarm(s.View()), nil
+	if search.Found == nil {
+		return search.WithoutHarm(s.View()), nil
 	}
 	b := &branch{name: name, shown: -1}
-	if err := s.play(b, found.Lines, sources); err != nil {
+	if err := s.play(b, search.Found.Lines, sources); err != nil {
 		return nil, say.Errorf("explore: %w", err)
 	}
 	s.add(b)
-	text := problem(b.lab.View())
-	if found.Kind() == explore.NoRecovery {
-		text = say.New("%v does not recover: all faults have ended, but it has not applied a new put", found.Node)
-	}
-	out := Explored{Sayer: say.Line("%s; %s", text, s.position()), Harm: text, Runs: search.runs}
-	if story := search.story; story != nil {
-		out.Story, out.Mistake = story, story.Mistake
-	}
-	return out, nil
-}
-
-// problem returns the last violation of the view, or says which node has stopped by itself.
-func problem(v *view.View) *say.Text {
-	if n := len(v.Violations); n > 0 {
-		return v.Violations[n-1].WithCause(v.Violations[n-1].Text)
-	}
-	for _, n := range v.Nodes {
-		if n.Failure != nil {
-			return say.New("%v stopped: %s", n.ID, n.FailureText())
-		}
-	}
-	return nil
+	return search.WithHarm(b.lab.View(), s.position()), nil
 }
 
 func setsLoop(c command.Command) bool { return c.Spec.Does(command.SetsLoop) }
@@ -164,4 +126,55 @@ func (s *Session) play(b *branch, lines []string, sources map[string]*pin.Source
 		}
 		return nil
 	})
+}
+
+// solutionLoop returns the last loop of stages in the solution of the branch's task, nil for none.
+func (b *branch) solutionLoop() (last *view.Loop) {
+	if b.rules == nil {
+		return nil
+	}
+	for _, c := range b.rules.Solution {
+		if loop, hasStages := c.Whole().Args["STAGE..."].(view.Loop); hasStages && setsLoop(c.Whole()) {
+			last = &loop
+		}
+	}
+	return last
+}
+
+// exploreProgram runs the command "explore" for a user's program. The first finding gets a new branch with a name.
+func (s *Session) exploreProgram(name string, runs int) (say.Sayer, error) {
+	if file := s.program.Edited(); file != "" { // the plain build would have the new source
+		return nil, say.Errorf(`explore: %s has changed; "rebuild" comes first`, file)
+	}
+	bug, result, err := programsearch.FirstBug(s.program, s.Lab().Settings().Nodes, runs, s.current.ownRequests(), s.reportProgress)
+	switch {
+	case err != nil:
+		return nil, say.Errorf("explore: %w", err)
+	case bug == nil:
+		return explore.Explored{Sayer: result.WithoutBug(), Runs: result.Runs}, nil
+	}
+	story := say.New("%s %s", say.New("%s.", bug.Title), say.Join(bug.Story, " "))
+	if bug.Lines == nil {
+		return explore.Explored{Sayer: say.Line("%s", story), Runs: result.Runs}, nil
+	}
+	b := &branch{name: name, shown: -1}
+	if _, err := s.runText(b, name, strings.Join(bug.Lines, "\n")); err != nil {
+		return nil, say.Errorf("explore: %w", err)
+	}
+	s.add(b)
+	return explore.Explored{Sayer: say.Line("%s", story), Harm: story, Title: bug.Title, Story: &explore.Story{Sentences: bug.Story}, Runs: result.Runs}, nil
+}
+
+// ownRequests returns the different requests that the user has sent with the command "http".
+func (b *branch) ownRequests() (all []string) {
+	for _, d := range b.done {
+		if a := d.command.Whole().Args; a["METHOD"] != nil {
+			body, _ := debuggee.BodyOf(a) // the command has run
+			request := strings.Join([]string{a.Text("METHOD"), a.Text("PATH"), body}, " ")
+			if programsearch.CheckRequest(request) == nil && !slices.Contains(all, request) {
+				all = append(all, request)
+			}
+		}
+	}
+	return all
 }

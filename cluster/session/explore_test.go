@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"raftviz/cluster/explore"
 	"raftviz/cluster/view"
 )
 
@@ -16,11 +17,14 @@ func TestExploreShowsARunThatBreaksTheLoopOfTheNodes(t *testing.T) {
 	if out := mustDo(t, s, "explore"); !strings.Contains(out, "in found-1") {
 		t.Errorf("explore says %q", out)
 	}
-	if problem(s.View()) == nil {
+	hasProblem := func() bool {
+		return len(s.View().Violations) > 0 || slices.ContainsFunc(s.View().Nodes, func(n *view.Node) bool { return n.Failure != nil })
+	}
+	if !hasProblem() {
 		t.Error("the last step of the new branch has no violation and no node that stopped")
 	}
 	mustDo(t, s, "back")
-	if problem(s.View()) != nil {
+	if hasProblem() {
 		t.Error("the step before the last one has the problem already")
 	}
 	if text, err := s.Saved(); err != nil || !strings.Contains(text, "loop all append-storage send publish advance") {
@@ -83,7 +87,7 @@ func BenchmarkWhatBreaks(b *testing.B) {
 			if err != nil {
 				b.Fatal(err)
 			}
-			hasHarm := out.(Explored).Harm != nil
+			hasHarm := out.(explore.Explored).Harm != nil
 			slowest[hasHarm] = max(slowest[hasHarm], time.Since(began))
 		}
 		b.ReportMetric(slowest[true].Seconds(), "max-s/harm")

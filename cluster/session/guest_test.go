@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/act"
 	"raftviz/cluster/command"
 	"raftviz/cluster/node"
 	"raftviz/cluster/say"
@@ -80,8 +81,8 @@ func TestAGuestsClustersHaveNoAccess(t *testing.T) {
 		if _, err := s.Do(line); err != nil {
 			t.Fatal(err)
 		}
-		load := func(files userfile.Access) (node.Code, error) { return userloop.Options{}.Load(files, "guest.go") }
-		if err := s.Lab().SetCode("guest.go", 0, load); !errors.Is(err, userfile.ErrDenied) {
+		load := func() (node.Code, error) { return userloop.Options{}.Load(s.Lab().Files, "guest.go") }
+		if err := act.SetCode(s.Lab().Sim, "guest.go", 0, load); !errors.Is(err, userfile.ErrDenied) {
 			t.Errorf("after %s, reading a loop gives %v", line, err)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/act"
 	"raftviz/cluster/labtest"
 )
 
@@ -51,7 +52,7 @@ func TestEachCommandReportsAnExpensiveCondition(t *testing.T) {
 
 func TestOperationsOfDroppedStepsAreStillChecked(t *testing.T) {
 	s := keeping(t, "until leader != 0", "put x 1", "settle", "read x", "run 200")
-	if got := s.Lab().Operations(s.At()); got != 2 {
+	if got := act.Operations(s.Lab().Sim, s.At()); got != 2 {
 		t.Errorf("%d operations are checked, want 2", got)
 	}
 }

@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/disk"
+	"raftviz/cluster/realtime"
 	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
@@ -26,7 +27,7 @@ func TestALateMessageDoesNotEndTheHeartbeatsOfAnIdleLiveCluster(t *testing.T) {
 			t.Error(err)
 		}
 	}
-	l, err = cluster.NewLive(setting.Defaults(), d, &cluster.Outside{
+	l, err = cluster.NewLive(setting.Defaults(), d, &realtime.Outside{
 		Local:       func(view.NodeID) bool { return true },
 		Up:          func(view.NodeID, bool) error { return nil },
 		Down:        func(view.NodeID) {},

@@ -55,7 +55,7 @@ func TestAKeptStoreAppliesNoEntryTwice(t *testing.T) {
 				skipped += e.Count
 			}
 			applied, changes := len(sinceStart(s, 2, view.Applied)), len(sinceStart(s, 2, view.ConfigChanged))
-			if breaches := s.Lab().Breaches(s.Lab().Len() - 1); skipped != c.skipped || applied != 1 || changes != 0 || len(breaches) > 0 {
+			if breaches := s.Lab().History.Breaches(s.Lab().Len() - 1); skipped != c.skipped || applied != 1 || changes != 0 || len(breaches) > 0 {
 				t.Errorf("%s; %s: %d skipped, %d puts, %d changes, breaches %v; want %d, 1, 0 and none", cluster, c.script, skipped, applied, changes, breaches, c.skipped)
 			}
 		}
@@ -65,7 +65,7 @@ func TestAKeptStoreAppliesNoEntryTwice(t *testing.T) {
 func TestSkippedChangesAreNoBreachOfAnApplyThread(t *testing.T) {
 	t.Parallel()
 	s := scripted(t, "cluster raft=3.7 async=true"+withPut+"stall 2 9 lane=apply; put m 1; settle; stop 2; restart 2 applied=0; settle; expect node(2).applied == 6")
-	if breaches := s.Lab().Breaches(s.Lab().Len() - 1); len(breaches) > 0 {
+	if breaches := s.Lab().History.Breaches(s.Lab().Len() - 1); len(breaches) > 0 {
 		t.Errorf("the run has the breach %v", breaches[0].Text)
 	}
 }

@@ -3,6 +3,7 @@ package session
 import (
 	"slices"
 
+	"raftviz/cluster/act"
 	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -22,7 +23,7 @@ func (s *Session) nextRecorded(c command.Command, options []Option) (say.Sayer, 
 	if !b.lab.MovesByHand() {
 		return say.Line("no later Ready was recorded; %s", s.position()), nil
 	}
-	if text, idle := b.lab.Idle(to); idle {
+	if text, idle := act.Idle(b.lab.Sim, to); idle {
 		return say.Line("%s", text), nil
 	}
 	options = slices.DeleteFunc(slices.Clone(options), func(o Option) bool { return o == ThenHeartbeats }) // the command has moved already

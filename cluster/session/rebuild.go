@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"raftviz/cluster"
+	"raftviz/cluster/act"
 	"raftviz/cluster/command"
 	"raftviz/cluster/debuggee"
 	"raftviz/cluster/say"
@@ -126,7 +127,7 @@ func (b *branch) showDifference(old *branch, failures []*say.Text) say.Sayer {
 
 // findings returns the first violation, failure of a node, breach and failed line of a run, as far as it has them.
 func (b *branch) findings() (all []say.Sayer) {
-	v := b.lab.CheckedView(b.newest())
+	v := act.CheckedView(b.lab.Sim, b.newest())
 	add := func(step int, found say.Sayer) { all = append(all, deed{step, found}.withStep()) }
 	if len(v.Violations) > 0 {
 		add(v.Violations[0].Steps[1], v.Violations[0])
@@ -134,7 +135,7 @@ func (b *branch) findings() (all []say.Sayer) {
 	if failure, hasFailed := firstFailure(b.lab); hasFailed {
 		add(failure.step, failure.text)
 	}
-	if breaches := b.lab.Breaches(v.Step); len(breaches) > 0 {
+	if breaches := b.lab.History.Breaches(v.Step); len(breaches) > 0 {
 		add(breaches[0].Step, breaches[0])
 	}
 	if b.scriptFailure != nil {

@@ -53,7 +53,7 @@ func (ps *breakpoints) hitAtLines(lab *cluster.Lab, step int) error {
 }
 
 func linesIn(lab *cluster.Lab, id view.NodeID, step int) []*linelog.Line {
-	if log := lab.Lines(id); log != nil {
+	if log := lab.Processes().Lines(id); log != nil {
 		return log.In(step)
 	}
 	return nil
@@ -66,7 +66,7 @@ func (onVariable) noun() say.Word { return say.Word("watch") }
 
 func (t onVariable) read(lab *cluster.Lab, s *view.Step) (r reading) {
 	for _, n := range s.Nodes {
-		if log := lab.Lines(n.ID); log != nil && t.IsOf(n.ID) {
+		if log := lab.Processes().Lines(n.ID); log != nil && t.IsOf(n.ID) {
 			if text := t.sayChange(n.ID, log, s.Step); text != nil {
 				r.hits = append(r.hits, stoppoint.Hit{Text: text})
 			}
@@ -120,7 +120,7 @@ func (w watchedVariable) HasChanged(_, s *view.Step) bool { return w.read(w.lab,
 func (w watchedVariable) Value(s *view.Step) say.Sayer {
 	var values []*say.Text
 	for _, n := range s.Nodes {
-		if log := w.lab.Lines(n.ID); log != nil && w.IsOf(n.ID) {
+		if log := w.lab.Processes().Lines(n.ID); log != nil && w.IsOf(n.ID) {
 			if found := linelog.Named(w.Name, log.Variables(s.Step)); len(found) > 0 {
 				values = append(values, say.New("%v %s", n.ID, say.Cut(linetext.Value(found[0]), maxShown)))
 			}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"raftviz/cluster"
+	"raftviz/cluster/act"
 	"raftviz/cluster/command"
 	"raftviz/cluster/history"
 	"raftviz/cluster/say"
@@ -54,7 +55,7 @@ func (s *Session) rerun(a command.Args) (say.Sayer, error) {
 
 // compareSafety adds a line for each run, if one of them has violated a property.
 func (out *Rerun) compareSafety(runs ...*branch) {
-	violated := say.Each(runs, func(b *branch) []view.Property { return b.lab.CheckedView(b.endOfRun()).Violated() })
+	violated := say.Each(runs, func(b *branch) []view.Property { return act.CheckedView(b.lab.Sim, b.endOfRun()).Violated() })
 	if len(slices.Concat(violated...)) == 0 {
 		return
 	}

@@ -50,8 +50,8 @@ func (s *Session) saveTo(command, path string) (say.Sayer, error) {
 	if len(s.breakpoints.set) > 0 {
 		saved = say.New("%d steps of %s are in %s, with the breakpoints", s.current.newest(), s.current.name, path)
 	}
-	if p := s.current.lab.Processes(); p != nil && p.DirectRequest.Load() != nil {
-		saved = say.New("%s; %s", saved, p.DirectRequest.Load())
+	if p := s.current.lab.Processes(); p != nil && p.Debuggee.DirectRequest.Load() != nil {
+		saved = say.New("%s; %s", saved, p.Debuggee.DirectRequest.Load())
 	}
 	return say.Line("%s", saved), nil
 }

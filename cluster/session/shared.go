@@ -26,7 +26,7 @@ func Shared(text string, l Limits, progress func(done, total int) error) (s *Ses
 		return nil, nil, err
 	}
 	s = New("")
-	b.lab.UseFiles(userfile.Local)
+	b.lab.Files = userfile.Local
 	s.add(b)
 	return s, compared, nil
 }

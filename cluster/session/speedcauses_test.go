@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/act"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 )
@@ -84,7 +85,7 @@ func TestAnAnswerNamesEachSpeedThatProlongsItsWait(t *testing.T) {
 		endOf := func(script string) int {
 			s := scripted(t, script)
 			hasEnded := func(v *view.View) (bool, error) { return w.hasEnded(v), nil }
-			if s.Lab().Until(hasEnded, 80) != nil {
+			if act.Until(s.Lab().Sim, hasEnded, 80) != nil {
 				return math.MaxInt
 			}
 			return s.View().Tick

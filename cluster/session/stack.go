@@ -41,7 +41,7 @@ func (s *Session) traceStep(from *branch, step int) (*raftcalls.Trace, error) {
 	start := func() (*cluster.Lab, error) { return from.lab.StartTraced(trace) }
 	if err := s.build(b, start, step+1, func() error {
 		b.lab.Keep(keptOfRevisit)
-		b.lab.SkipPastFiles()
+		b.lab.Sim.Log.SkipsPastFiles = true
 		return b.repeatAll(from, step+1)
 	}); err != nil {
 		return nil, err

@@ -4,6 +4,8 @@ import (
 	"errors"
 	"strings"
 	"testing"
+
+	"raftviz/cluster/explore/can"
 )
 
 func TestGotStaleHoldsFromTheFirstStaleGetOn(t *testing.T) {
@@ -32,7 +34,7 @@ func TestCanFindsAStaleGet(t *testing.T) {
 			t.Errorf("the error is %v, want the name", err)
 		}
 		output, err := s.Do("can gotStale")
-		way, ok := output.(*Way)
+		way, ok := output.(*can.Way)
 		if !ok {
 			t.Fatalf("got %v, %v", output, err)
 		}

@@ -5,9 +5,11 @@ import (
 	"slices"
 
 	"raftviz/cluster"
+	"raftviz/cluster/act"
 	"raftviz/cluster/command"
 	"raftviz/cluster/condition"
 	"raftviz/cluster/debuggee"
+	"raftviz/cluster/fromcopies"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
@@ -66,17 +68,17 @@ func (s *stops) see(lab *cluster.Lab, step *view.Step) {
 		if e.StopCause() != view.StoppedByFailure {
 			continue
 		}
-		if n := step.View.Node(e.Node); lab.HasUserCodeFailed(n) {
+		if n := step.View.Node(e.Node); act.HasUserCodeFailed(lab.Sim, n) {
 			s.add(say.New("%v stopped: %s", n.ID, n.Failure), withoutFailure(n.Failure.String()))
 		}
 	}
-	for _, b := range lab.Breaches(step.Step) {
+	for _, b := range lab.History.Breaches(step.Step) {
 		if b.Step == step.Step && s.breach == nil && s.failsOn(lab, b) {
 			s.breach = s.errorOf(say.New(`%s; to expect it, end the script with "breached %v"`, b, b.Obligation),
 				"the script does not expect a breach of the Ready contract")
 		}
 	}
-	for _, text := range lab.HandlerPanics(step.Step)[s.handlerPanics:] {
+	for _, text := range lab.Processes().HandlerPanics(step.Step)[s.handlerPanics:] {
 		s.handlerPanics++
 		s.add(text, withAnswer)
 	}
@@ -146,7 +148,7 @@ func (s *stops) verdict(lab *cluster.Lab, err error) error {
 	if s.breach != nil {
 		return s.breach
 	}
-	plan, _ := lab.Plan(lab.Len() - 1)
+	plan, _ := fromcopies.Plan(lab.Sim, lab.Len()-1)
 	switch {
 	case plan == nil:
 	case plan.Fails != nil:

@@ -83,3 +83,11 @@ func (v *View) Violated() []Property {
 	}
 	return list
 }
+
+// Timeout is the error of a wait if the condition did not hold within a number of ticks.
+type Timeout struct{ *say.Text }
+
+// TimeoutAfter returns a *Timeout.
+func TimeoutAfter(ticks int) error { return &Timeout{say.New("did not hold within %d ticks", ticks)} }
+
+func (t *Timeout) Error() string { return t.String() }

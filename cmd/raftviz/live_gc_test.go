@@ -15,6 +15,7 @@ import (
 	"raftviz/cluster/disk"
 	"raftviz/cluster/endpoint"
 	"raftviz/cluster/labtest"
+	"raftviz/cluster/realtime"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/internal/live"
@@ -149,7 +150,7 @@ func putConcurrently(b *testing.B, count, valueBytes int, put func(i int, key, v
 
 func putAndWait(lab *cluster.Live, via view.NodeID, key, value string) error {
 	answer := make(chan error, 1)
-	if err := lab.Ask(view.PutRequest, via, key, value, func(a cluster.Answer) { answer <- a.Err }); err != nil {
+	if err := lab.Ask(view.PutRequest, via, key, value, func(a realtime.Answer) { answer <- a.Err }); err != nil {
 		return err
 	}
 	return <-answer

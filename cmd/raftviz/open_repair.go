@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"raftviz/cluster"
+	"raftviz/cluster/fromcopies"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
@@ -67,7 +67,7 @@ func (o *opening) tryRepair(ctx context.Context, e *evidence.Evidence) (err erro
 	if err != nil {
 		return withNames{say.Errorf("open: %w", err), e.Names().Printer()}
 	}
-	on := session.Copied(lab, func(dir string) (*cluster.Copy, error) {
+	on := session.Copied(lab, func(dir string) (*fromcopies.Copy, error) {
 		return copies.Read(dir, datadir.Options{Values: o.Values, Decoder: o.Decoder})
 	})
 	if o.repair.script == "" {

@@ -86,7 +86,7 @@ func (r trailed) diedAfter(files []string) {
 // crashAt does what the key does in a walk.
 func (r run) crashAt(id view.NodeID, l *linelog.Line) (output say.Sayer) {
 	r.t.Helper()
-	line := fmt.Sprintf("crash %d at %s:%d count %d step %d", id, filepath.Base(l.File), l.Line, r.Lab().Lines(id).CountInStep(l), l.Step)
+	line := fmt.Sprintf("crash %d at %s:%d count %d step %d", id, filepath.Base(l.File), l.Line, r.Lab().Processes().Lines(id).CountInStep(l), l.Step)
 	output, err := r.Do(line, session.ByKey)
 	if err != nil {
 		r.t.Fatalf("%s: %v", line, err)
@@ -167,7 +167,7 @@ func TestAPlannedCrash(t *testing.T) {
 		if _, err := r.Do(fmt.Sprintf("crash 1 at main.go:%d step 0", once.Line), session.ByKey); err == nil || len(r.Branches()) != 1 {
 			t.Errorf("the error is %v, and the branches are %v", err, r.Branches())
 		}
-		ofN2 := r.Lab().Lines(2).Lines
+		ofN2 := r.Lab().Processes().Lines(2).Lines
 		if remark := r.crashAt(2, ofN2[slices.IndexFunc(ofN2, func(l *linelog.Line) bool { return l.Site == after.Site })]); remark != nil {
 			t.Errorf("n2 has run the same lines, but the remark is %v", remark)
 		}
@@ -264,7 +264,7 @@ func (c crashScene) sweep(t *testing.T, p *debuggee.Program, hasSnapshot bool, n
 	}
 	r.do(c.action)
 	seen, writesSnapshot := map[string]bool{}, false
-	for _, l := range r.Lab().Lines(c.node).Lines {
+	for _, l := range r.Lab().Processes().Lines(c.node).Lines {
 		kind := fmt.Sprint(l.Line)
 		if rd := r.Lab().Step(max(l.Step-1, 0)).View.Node(c.node).Ready; rd != nil {
 			kind = fmt.Sprint(l.Line, rd.Snapshot != nil, len(rd.Entries) > 0, len(rd.CommittedEntries) > 0)

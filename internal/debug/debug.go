@@ -45,7 +45,7 @@ type Options struct {
 	Files string
 	// Downloading gets the progress of a download of raftexample. It can be nil.
 	Downloading func(Download)
-	// Lines makes the program record its lines, their values and its goroutines: see cluster.Lab.Lines.
+	// Lines makes the program record its lines, their values and its goroutines: see processes.Group.Lines.
 	Lines bool
 }
 

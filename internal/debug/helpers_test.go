@@ -136,7 +136,7 @@ func (r run) fails(line, want string) {
 // events returns the sentences of all events of a kind, in lines.
 func (r run) events(kind view.EventKind) string {
 	var all strings.Builder
-	r.Lab().Walk(0, func(_ int, events []view.Event) bool {
+	r.Lab().Kept().Walk(0, func(_ int, events []view.Event) bool {
 		for _, e := range events {
 			if e.Kind == kind {
 				all.WriteString(e.String() + "\n")

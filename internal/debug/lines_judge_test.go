@@ -115,7 +115,7 @@ func TestLinesAndValuesAreThoseThatTheProgramTells(t *testing.T) {
 	write(t, dir+"/generated.go", generated(100))
 	r := start(t, buildWithLines(t, dir, "--told", toldPath))
 	r.do("cluster nodes=1")
-	lines := slices.DeleteFunc(slices.Clone(r.Lab().Lines(1).Lines), func(l *linelog.Line) bool {
+	lines := slices.DeleteFunc(slices.Clone(r.Lab().Processes().Lines(1).Lines), func(l *linelog.Line) bool {
 		return l.IsEntry || !tells.MatchString(" "+r.sourceOf(l.Site))
 	})
 	told := strings.Split(strings.TrimSpace(read(toldPath)), "\n")

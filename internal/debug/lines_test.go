@@ -48,7 +48,7 @@ func (r run) placeOf(text string) string { return filepath.Base(placeOf(r.Lab().
 
 // ran returns the recorded runs of n1's lines that have a text.
 func (r run) ran(text string) []*linelog.Line {
-	return slices.DeleteFunc(slices.Clone(r.Lab().Lines(1).Lines), func(l *linelog.Line) bool { return !strings.Contains(r.sourceOf(l.Site), text) })
+	return slices.DeleteFunc(slices.Clone(r.Lab().Processes().Lines(1).Lines), func(l *linelog.Line) bool { return !strings.Contains(r.sourceOf(l.Site), text) })
 }
 
 // prints checks the output of commands, in one line.
@@ -71,7 +71,7 @@ func (r run) stops(line, want string) {
 }
 
 func (r run) mapNamed(name string) *linelog.Map {
-	all := r.Lab().Lines(1).After(r.At()).Maps
+	all := r.Lab().Processes().Lines(1).After(r.At()).Maps
 	return all[slices.IndexFunc(all, func(m *linelog.Map) bool { return m.Name == name })]
 }
 
@@ -125,7 +125,7 @@ func showsAPut(r run) {
 	}
 	r.do("put y 2 nowait; stage 1 2")
 	var held []string
-	for _, g := range r.Lab().Lines(1).After(r.At()).Goroutines {
+	for _, g := range r.Lab().Processes().Lines(1).After(r.At()).Goroutines {
 		if g.IsHeld {
 			held = append(held, g.Stack[0].Function, strings.TrimSpace(r.sourceOf(g.Stack[1])))
 		}
@@ -155,7 +155,7 @@ func marksAMapAsUnknown(r run) {
 func hasTables(r run) {
 	r.do(elected + "put x 1; settle; fill 7; settle")
 	var tables string
-	for _, l := range r.Lab().Lines(1).Lines {
+	for _, l := range r.Lab().Processes().Lines(1).Lines {
 		for _, v := range l.Variables() {
 			tables += v.Table + "\n"
 		}
@@ -207,7 +207,7 @@ func skipsReceives(r run) {
 	r.do(elected + "http GET /run/skip via 1")
 	var received []string
 	for i, l := range r.ran("// skipped or not") {
-		if s := r.Lab().Lines(1).Send(l); s.Value != fmt.Sprint(i) {
+		if s := r.Lab().Processes().Lines(1).Send(l); s.Value != fmt.Sprint(i) {
 			r.t.Errorf("send %d has the value %s", i, s.Value)
 		} else if s.Receiver != nil {
 			received = append(received, s.Value)
@@ -254,7 +254,7 @@ func countsWhatIsLeftOut(r run) {
 
 func findsReceivers(r run) {
 	r.do(elected + "http GET /run/queue via 1; http GET /run/rivals via 1")
-	log := r.Lab().Lines(1)
+	log := r.Lab().Processes().Lines(1)
 	for i, l := range r.ran("// queued") {
 		if s := log.Send(l); s.Channel != "buffered" || s.Value != fmt.Sprint(2*i) || s.Receiver != r.ran("total = got")[i] {
 			r.t.Errorf("send %d is %+v", i, s)
@@ -278,7 +278,7 @@ func keepsTheLastLines(r run) {
 func stopsAtLines(r run) {
 	r.do(elected + "breakpoint applyCommand on 2; put x 1 nowait")
 	r.stops("continue", "n2 reaches applyCommand at main.go:")
-	lines, b := r.Lab().Lines(2).In(r.At()), r.Breakpoints()[0]
+	lines, b := r.Lab().Processes().Lines(2).In(r.At()), r.Breakpoints()[0]
 	if i := slices.IndexFunc(lines, func(l *linelog.Line) bool { return b.StopsAt(2, l) }); !lines[i].IsEntry || b.StopsAt(1, lines[i]) {
 		r.t.Errorf("it stops at %+v, or on another node", lines[i].Site)
 	}
@@ -297,7 +297,7 @@ func stopsAtLines(r run) {
 func watchesVariables(r run) {
 	r.prints(elected+"watch appliedIndex on 1; put x 1 nowait", "appliedIndex on 1 = n1 4")
 	r.stops("continue", "n1 changes appliedIndex 4→5 at "+r.placeOf("appliedIndex = entry.Index"))
-	stops := slices.DeleteFunc(slices.Clone(r.Lab().Lines(1).In(r.At())), func(l *linelog.Line) bool { return !r.Breakpoints()[0].StopsAt(1, l) })
+	stops := slices.DeleteFunc(slices.Clone(r.Lab().Processes().Lines(1).In(r.At())), func(l *linelog.Line) bool { return !r.Breakpoints()[0].StopsAt(1, l) })
 	if len(stops) != 1 {
 		r.t.Errorf("it stops at %d lines", len(stops))
 	}
@@ -343,7 +343,7 @@ func keepsTheSteps(r run) {
 // sentences returns all events but the output.
 func (r run) sentences() string {
 	var all strings.Builder
-	r.Lab().Walk(0, func(step int, events []view.Event) bool {
+	r.Lab().Kept().Walk(0, func(step int, events []view.Event) bool {
 		for _, e := range events {
 			if e.Kind != view.Logged {
 				fmt.Fprintln(&all, step, e)
@@ -356,9 +356,9 @@ func (r run) sentences() string {
 
 func hidesComparisons(r run) {
 	r.do(elected + "put x 1; settle")
-	before := len(r.Lab().Lines(2).Lines)
-	if r.do("compare; note next"); len(r.Lab().Lines(2).Lines) != before {
-		r.t.Errorf("n2 has %d new lines", len(r.Lab().Lines(2).Lines)-before)
+	before := len(r.Lab().Processes().Lines(2).Lines)
+	if r.do("compare; note next"); len(r.Lab().Processes().Lines(2).Lines) != before {
+		r.t.Errorf("n2 has %d new lines", len(r.Lab().Processes().Lines(2).Lines)-before)
 	}
 }
 
@@ -406,7 +406,7 @@ func TestTheRestoredStoreOfRaftexampleIsKnownInEachRun(t *testing.T) {
 	r.do("cluster snapshot=3 catchup=1; " + elected + "put a 1; put b 2; put c 3; put d 4; settle")
 	for range labtest.Size(8, 100) {
 		r.do("crash 1; restart 1")
-		for _, l := range r.Lab().Lines(1).In(r.At()) {
+		for _, l := range r.Lab().Processes().Lines(1).In(r.At()) {
 			if i := slices.IndexFunc(l.Variables(), func(v linelog.Variable) bool { return v.IsUnreadable }); i >= 0 {
 				t.Fatalf("%s is unknown at %v", l.Variables()[i].Name, l.Source)
 			}

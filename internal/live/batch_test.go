@@ -37,7 +37,7 @@ func TestConcurrentPutsAreAppliedOnceAndInTheOrderOfTheirClients(t *testing.T) {
 		time.Sleep(time.Millisecond)
 	}
 	next, total := map[string]int{}, 0
-	lab.Walk(0, func(_ int, events []view.Event) bool {
+	lab.Kept().Walk(0, func(_ int, events []view.Event) bool {
 		for _, e := range events {
 			if r, _ := e.Subject.(*view.Request); e.Kind == view.Acknowledged {
 				if r.Value != fmt.Sprint(next[r.Key]) {

@@ -6,7 +6,8 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"raftviz/cluster"
+	"raftviz/cluster/act"
+	"raftviz/cluster/realtime"
 	"raftviz/cluster/view"
 )
 
@@ -24,7 +25,7 @@ func BenchmarkPut(b *testing.B) {
 	defer l.Close()
 	lab := l.Lab()
 	lab.Lock()
-	err = lab.Until(func(v *view.View) (bool, error) { return v.Leader() != 0, nil }, 1000)
+	err = act.Until(lab.Sim, func(v *view.View) (bool, error) { return v.Leader() != 0, nil }, 1000)
 	if err == nil {
 		err = lab.Resume()
 	}
@@ -40,7 +41,7 @@ func BenchmarkPut(b *testing.B) {
 		clients.Go(func() {
 			done := make(chan error, 1)
 			for next.Add(1) <= int64(b.N) {
-				err := lab.Ask(view.PutRequest, lead, fmt.Sprintf("key-%d", next.Load()%1000), "value", func(a cluster.Answer) { done <- a.Err })
+				err := lab.Ask(view.PutRequest, lead, fmt.Sprintf("key-%d", next.Load()%1000), "value", func(a realtime.Answer) { done <- a.Err })
 				if err == nil {
 					err = <-done
 				}

@@ -11,6 +11,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/disk"
+	"raftviz/cluster/realtime"
 	"raftviz/cluster/say"
 	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
@@ -34,7 +35,7 @@ type Config struct {
 	Keep int
 	// Tick is the duration of a tick of raft, 0 for raftexample's 100 ms.
 	Tick time.Duration
-	// Unattended is set if no user can resume the cluster: see cluster.Outside.
+	// Unattended is set if no user can resume the cluster: see realtime.Outside.
 	Unattended bool
 
 	// waitForWire replaces the short wait of a settle for messages, unless it is nil. Tests wait longer.
@@ -153,8 +154,8 @@ func (c *Cluster) begin() error {
 }
 
 // outside returns what the Lab needs from this package.
-func (c *Cluster) outside() *cluster.Outside {
-	return &cluster.Outside{
+func (c *Cluster) outside() *realtime.Outside {
+	return &realtime.Outside{
 		Local:        c.members.local,
 		Join:         c.config.Join,
 		FirstRequest: c.firstRequest(),
@@ -188,7 +189,7 @@ func (c *Cluster) firstRequest() uint64 {
 	if c.config.Node == 0 {
 		return 0
 	}
-	return uint64(c.config.Node)*cluster.RequestsOfOne + rand.Uint64N(1e6)*1e6
+	return uint64(c.config.Node)*view.RequestsOfOne + rand.Uint64N(1e6)*1e6
 }
 
 // Lab returns the Lab of the cluster, which commands and the screen use.

@@ -13,7 +13,7 @@ import (
 	"raftviz/cluster/view"
 )
 
-// This file has functions of cluster.Outside: address, up, down, send and configured. The Lab is
+// This file has functions of realtime.Outside: address, up, down, send and configured. The Lab is
 // locked while it calls them.
 
 // closePorts closes all ports.

@@ -15,7 +15,7 @@ const (
 	drainPoll = time.Millisecond
 )
 
-// drain lets the local nodes finish what they have, for at most drainTime: see cluster.Live.Drain.
+// drain lets the local nodes finish what they have, for at most drainTime: see realtime.Driver.Drain.
 func (c *Cluster) drain() {
 	ctx, cancel := context.WithTimeout(c.ended, cmp.Or(c.config.drainTime, drainTime))
 	defer cancel()

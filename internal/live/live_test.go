@@ -16,6 +16,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/labtest"
+	"raftviz/cluster/realtime"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
@@ -154,7 +155,7 @@ func (f *fixture) put(via view.NodeID, key, value string) error {
 		via = f.cluster.Lab().View().Leader()
 	}
 	answer := make(chan error, 1)
-	err := f.cluster.Lab().Ask(view.PutRequest, via, key, value, func(a cluster.Answer) { answer <- a.Err })
+	err := f.cluster.Lab().Ask(view.PutRequest, via, key, value, func(a realtime.Answer) { answer <- a.Err })
 	if err != nil {
 		return err
 	}

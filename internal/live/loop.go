@@ -3,8 +3,8 @@ package live
 import (
 	"slices"
 
-	"raftviz/cluster"
 	"raftviz/cluster/endpoint"
+	"raftviz/cluster/network"
 )
 
 // clock ticks the local nodes until the cluster closes.
@@ -45,7 +45,7 @@ func (p *port) wake() {
 // report adds a report of the transport, unless an equal one waits already: rafthttp reports an unreachable peer
 // for each message that it cannot send. report does not wait for the Lab, which can be locked, because it is sending
 // a message.
-func (p *port) report(r cluster.Report) {
+func (p *port) report(r network.Report) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if !slices.Contains(p.reports, r) {
@@ -55,7 +55,7 @@ func (p *port) report(r cluster.Report) {
 }
 
 // takeReports returns all reports, and removes them.
-func (p *port) takeReports() []cluster.Report {
+func (p *port) takeReports() []network.Report {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	reports := p.reports

@@ -7,7 +7,7 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster"
+	"raftviz/cluster/network"
 	"raftviz/cluster/view"
 )
 
@@ -40,10 +40,10 @@ func (p *peer) IsIDRemoved(id uint64) bool { return p.cluster.members.get(view.N
 
 // ReportUnreachable implements rafthttp.Raft.
 func (p *peer) ReportUnreachable(id uint64) {
-	p.report(cluster.Report{From: p.id, Peer: view.NodeID(id)})
+	p.report(network.Report{From: p.id, Peer: view.NodeID(id)})
 }
 
 // ReportSnapshot implements rafthttp.Raft.
 func (p *peer) ReportSnapshot(id uint64, status raft.SnapshotStatus) {
-	p.report(cluster.Report{From: p.id, Peer: view.NodeID(id), Snapshot: true, Status: status})
+	p.report(network.Report{From: p.id, Peer: view.NodeID(id), Snapshot: true, Status: status})
 }

@@ -19,7 +19,7 @@ import (
 	stats "go.etcd.io/etcd/server/v3/etcdserver/api/v2stats"
 	"go.uber.org/zap"
 
-	"raftviz/cluster"
+	"raftviz/cluster/network"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -52,7 +52,7 @@ type port struct {
 	// woken receives a value when the node has a new Ready or a new report.
 	woken chan struct{}
 	// reports has the reports of the transport that wait for the Lab. mu guards it.
-	reports  []cluster.Report
+	reports  []network.Report
 	mu       sync.Mutex
 	listener net.Listener
 	// transport is nil while the node is down.

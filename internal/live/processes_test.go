@@ -12,8 +12,8 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster"
 	"raftviz/cluster/labtest"
+	"raftviz/cluster/realtime"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 )
@@ -272,11 +272,11 @@ func TestRequestNumbersAreUniqueAfterARestart(t *testing.T) {
 	p.await("n1 has the puts of n3", func() bool { return p.hasKey(1, "key-4") })
 	p.stop(1)
 	p.start(1, p.peers[:3], false)
-	answer := make(chan cluster.Answer, 1)
+	answer := make(chan realtime.Answer, 1)
 	p.await("n1 accepts a put", func() bool {
-		return p.members[0].cluster.Lab().Ask(view.PutRequest, 1, "x", "1", func(a cluster.Answer) { answer <- a }) == nil
+		return p.members[0].cluster.Lab().Ask(view.PutRequest, 1, "x", "1", func(a realtime.Answer) { answer <- a }) == nil
 	})
-	if a := <-answer; a.Request.ID/cluster.RequestsOfOne != 1 {
+	if a := <-answer; a.Request.ID/view.RequestsOfOne != 1 {
 		t.Errorf("the request of n1 has number %d, which does not belong to n1", a.Request.ID)
 	}
 }

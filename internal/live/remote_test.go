@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftviz/cluster"
+	"raftviz/cluster/realtime"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -113,7 +113,7 @@ func TestCommandsOnAFollowerReachTheLeader(t *testing.T) {
 	id := p.leader()%3 + 1
 	p.await("a read is answered", func() bool {
 		answer := make(chan error, 1)
-		err := p.members[id-1].cluster.Lab().Ask(view.ReadRequest, view.NodeID(id), "x", "", func(a cluster.Answer) { answer <- a.Err })
+		err := p.members[id-1].cluster.Lab().Ask(view.ReadRequest, view.NodeID(id), "x", "", func(a realtime.Answer) { answer <- a.Err })
 		return err == nil && <-answer == nil
 	})
 }

@@ -11,8 +11,8 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster"
 	"raftviz/cluster/labtest"
+	"raftviz/cluster/realtime"
 	"raftviz/cluster/view"
 )
 
@@ -30,7 +30,7 @@ func withoutThird(t *testing.T, puts int) *processes {
 func (f *fixture) mustNotAdd(removed, via view.NodeID) {
 	f.Helper()
 	err := f.cluster.Lab().Reconfigure(via, raftpb.ConfChange{Type: raftpb.ConfChangeAddNode, NodeID: uint64(removed)}, func(error) {})
-	if !errors.As(err, new(*cluster.Spent)) {
+	if !errors.As(err, new(*realtime.Spent)) {
 		f.Errorf("%v answers the change with %v, want that %v was removed", via, err, removed)
 	}
 }

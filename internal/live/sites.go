@@ -6,7 +6,7 @@ import (
 	"net/url"
 	"strings"
 
-	"raftviz/cluster"
+	"raftviz/cluster/act"
 )
 
 // RefuseOtherSites returns a handler that protects h from web pages of other sites. Such pages can
@@ -24,7 +24,7 @@ func RefuseOtherSites(h http.Handler, ours func(name string) bool) http.Handler 
 			return
 		}
 		checked := *r
-		if cluster.IsReservedURI(r.URL.Path) {
+		if act.IsReservedURI(r.URL.Path) {
 			checked.Method = http.MethodPost // protection allows every GET
 		}
 		if protection.Check(&checked) != nil {

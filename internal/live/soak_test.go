@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"raftviz/cluster"
 	"raftviz/cluster/labtest"
+	"raftviz/cluster/realtime"
 	"raftviz/cluster/view"
 )
 
@@ -99,7 +99,7 @@ func (f *fixture) sendRequest(i int) bool {
 		kind = view.ReadRequest
 	}
 	for via := range 3 {
-		if f.cluster.Lab().Ask(kind, view.NodeID(1+(i+via)%3), fmt.Sprintf("key-%d", rand.IntN(1000)), fmt.Sprint(i), func(cluster.Answer) {}) == nil {
+		if f.cluster.Lab().Ask(kind, view.NodeID(1+(i+via)%3), fmt.Sprintf("key-%d", rand.IntN(1000)), fmt.Sprint(i), func(realtime.Answer) {}) == nil {
 			return true
 		}
 	}

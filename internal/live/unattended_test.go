@@ -6,6 +6,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster"
+	"raftviz/cluster/realtime"
 	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
@@ -34,7 +35,7 @@ func TestAnUnattendedClusterContinuesAfterAViolation(t *testing.T) {
 		}
 		defer lab.Close()
 		n1 := []*view.Node{lab.View().Node(1)}
-		for _, step := range []*cluster.RemoteStep{
+		for _, step := range []*realtime.RemoteStep{
 			{Whole: true, Nodes: n1},
 			{Kind: view.KindNetwork, Node: 1, Nodes: n1, Events: []view.Event{applies(5), applies(4)}}, // in the wrong order
 		} {

@@ -44,7 +44,7 @@ func TestRaftexampleSaysWhatItDoes(t *testing.T) {
 
 func listsAHangingRequest(s *screen) {
 	hanging := func(at int) (texts string) {
-		for _, h := range s.M.Viewer.Lab().HangingRequests(at) {
+		for _, h := range s.M.Viewer.Lab().Processes().HangingRequests(at) {
 			texts += h.Text.String()
 		}
 		return texts
@@ -66,7 +66,7 @@ func listsAHangingRequest(s *screen) {
 func namesStartsAndUnheardCommits(s *screen) {
 	s.Enter(labtest.Lines("cluster nodes=1; until leader != 0; settle; put x 1; settle; add 2; until caughtUp; crash 2; restart 2")...)
 	var read, inJSON string
-	s.M.Viewer.Lab().Walk(0, func(_ int, events []view.Event) bool {
+	s.M.Viewer.Lab().Kept().Walk(0, func(_ int, events []view.Event) bool {
 		for _, e := range events {
 			read, inJSON = read+e.String()+"\n", inJSON+record.EventOf(e).Text+"\n"
 		}

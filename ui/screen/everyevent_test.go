@@ -9,7 +9,9 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster"
+	"raftviz/cluster/explain/trace"
 	"raftviz/cluster/labtest"
+	"raftviz/cluster/realtime"
 	"raftviz/cluster/record"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
@@ -86,10 +88,10 @@ func labWithEveryEvent(t *testing.T) *cluster.Live {
 	}
 	lab, node := c.Lab(), s.Lab().View().Node(1)
 	feed := lab.RemoteFeed()
-	take := func(step *cluster.RemoteStep) {
+	take := func(step *realtime.RemoteStep) {
 		t.Helper()
 		err := feed.Take(step)
-		if errors.Is(err, cluster.ErrPaused) { // the step before this one violated a property
+		if errors.Is(err, realtime.ErrPaused) { // the step before this one violated a property
 			lab.Lock()
 			_ = lab.Resume()
 			lab.Unlock()
@@ -99,9 +101,9 @@ func labWithEveryEvent(t *testing.T) *cluster.Live {
 			t.Fatal(err)
 		}
 	}
-	take(&cluster.RemoteStep{Whole: true, Nodes: []*view.Node{node}})
+	take(&realtime.RemoteStep{Whole: true, Nodes: []*view.Node{node}})
 	for i, e := range everyEvent(t) {
-		step := &cluster.RemoteStep{Kind: view.KindNetwork, Node: 1, Events: []view.Event{e}}
+		step := &realtime.RemoteStep{Kind: view.KindNetwork, Node: 1, Events: []view.Event{e}}
 		if m, ok := e.Subject.(*view.Message); ok && i%2 == 0 {
 			another := *m
 			another.ID = -100 - i
@@ -163,7 +165,7 @@ func TestEveryKindOfEventIsShownEverywhere(t *testing.T) {
 					}
 				}
 			}
-			if _, err := lab.Trace("x", 0, lab.Len()-1); err != nil {
+			if _, err := trace.Of(lab.History, "x", 0, lab.Len()-1); err != nil {
 				t.Error(err)
 			}
 		})

@@ -9,6 +9,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/explore"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
@@ -55,7 +56,7 @@ type toldAt struct {
 
 // play plays the run that "explore" has just found, from its beginning.
 func (fi *Finding) play(m *Model, out Outcome) {
-	if found, _ := out.Output.(session.Explored); found.Story != nil {
+	if found, _ := out.Output.(explore.Explored); found.Story != nil {
 		fi.PlayStory(m, found, nil)
 		return
 	}
@@ -229,7 +230,7 @@ func (b *Binding) searchesProgram(m *Model) bool {
 func whyNothingToSearch(m *Model) string { return Unless(m.Viewer.RunsProgram(), whyNoOwnLoop(m)) }
 
 // AfterMistake returns a text after a sentence that names the calls of a mistake, as the code pane has them.
-func AfterMistake(in lang.Language, answer session.Explored, text string) string {
+func AfterMistake(in lang.Language, answer explore.Explored, text string) string {
 	switch mistake := answer.Mistake; {
 	case mistake.Needed == view.NoStage:
 		return text
@@ -241,7 +242,7 @@ func AfterMistake(in lang.Language, answer session.Explored, text string) string
 }
 
 // PlayStory plays the run that the search has found, and tells its story. from is nil unless the key has asked about a loop.
-func (fi *Finding) PlayStory(m *Model, answer session.Explored, from *LoopPlace) {
+func (fi *Finding) PlayStory(m *Model, answer explore.Explored, from *LoopPlace) {
 	run := &FoundRun{Lab: m.Viewer.Lab(), End: m.Viewer.At(), skipsWait: true, askedAt: from, ofProgram: answer.Title != ""}
 	all := say.Sayer(answer.Harm)
 	if answer.Story != nil { // a broken rule has none, so the narrator tells its steps
@@ -266,7 +267,7 @@ func (fi *Finding) PlayStory(m *Model, answer session.Explored, from *LoopPlace)
 }
 
 // opening returns the sentences before a story. They say if the run has another cluster than the user.
-func (m *Model) opening(answer session.Explored, from *LoopPlace) string {
+func (m *Model) opening(answer explore.Explored, from *LoopPlace) string {
 	switch nodes := m.Viewer.Lab().Settings().Nodes; {
 	case answer.Title != "":
 		return m.F("Found: %s. raftviz plays the run.", answer.Title)

@@ -360,3 +360,8 @@ func (b *Binding) isReached(m *Model) bool {
 	}
 	return b.Place == OnLesson || !slices.Contains(m.Keys.Row(keyaction.LessonNext).keys, b.keys[0])
 }
+
+// WhyNoLines returns why no walk is possible, "" if one is.
+func WhyNoLines(m *Model) string {
+	return Unless(m.Viewer.RecordsLines(), m.T("these nodes do not record their lines"))
+}

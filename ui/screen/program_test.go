@@ -98,7 +98,7 @@ func TestRaftexampleFromTheHomeScreenRecordsCurlAndEndsWithItsScreen(t *testing.
 		succeed(t, err)
 	}
 
-	peer := netip.MustParseAddrPort(strings.TrimPrefix(u.M.Viewer.Lab().Processes().URL(1), "http://"))
+	peer := netip.MustParseAddrPort(strings.TrimPrefix(u.M.Viewer.Lab().Processes().Debuggee.URL(1), "http://"))
 	own := netip.AddrPortFrom(peer.Addr(), peer.Port()+1).String()
 	u.run("curl -L http://"+own+"/direct -XPUT -d 1", "204")
 	u.Enter("tick 1")

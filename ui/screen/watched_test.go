@@ -10,8 +10,8 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"raftviz/cluster"
 	"raftviz/cluster/labtest"
+	"raftviz/cluster/realtime"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
@@ -41,7 +41,7 @@ func watching(t *testing.T) *live.Cluster {
 	}
 	n1, n2 := members[0].Lab(), members[1].Lab()
 	mux := http.NewServeMux()
-	mux.Handle(watch.Path, watch.Handler(n1))
+	mux.Handle(watch.Path, watch.Handler(n1.Lab))
 	server := httptest.NewServer(mux)
 	t.Cleanup(server.Close)
 	t.Cleanup(server.CloseClientConnections)
@@ -59,8 +59,8 @@ func watching(t *testing.T) *live.Cluster {
 			if time.Now().After(deadline) {
 				t.Fatalf("n2 does not see this: %s", condition)
 			}
-			_ = n2.Ask(view.PutRequest, 2, "x", "1", func(cluster.Answer) {})
-			_ = n1.Ask(view.PutRequest, 1, "y", "1", func(cluster.Answer) {})
+			_ = n2.Ask(view.PutRequest, 2, "x", "1", func(realtime.Answer) {})
+			_ = n1.Ask(view.PutRequest, 1, "y", "1", func(realtime.Answer) {})
 		}
 	}
 	wait("n1 is watched and applies entries", func(v *view.View) bool { return v.Node(1) != nil && v.Node(1).Watched && v.Node(1).KV.Len() > 1 })

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftviz/cluster"
+	"raftviz/cluster/explain/trace"
 	"raftviz/cluster/explain/whycause"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -24,7 +25,7 @@ func OfRequest(lab *cluster.Lab, at int, r *view.Request) *Goal {
 }
 
 func isLostPut(lab *cluster.Lab, at int, r *view.Request) bool {
-	story, err := lab.Trace(r.Key, r.ID, at)
+	story, err := trace.Of(lab.History, r.Key, r.ID, at)
 	return err == nil && story.Fate.IsLost()
 }
 

@@ -44,7 +44,7 @@ func runOf(t *testing.T, nodes int, commands string) (r Run) {
 			break
 		}
 	}
-	r.Breaches = lab.Breaches(r.end().Step)
+	r.Breaches = lab.History.Breaches(r.end().Step)
 	return r
 }
 

@@ -165,28 +165,6 @@ func (w Writer) Details(m *view.Message) []string {
 	return w.Payload(m)
 }
 
-// DetailsWithTerm returns the longest form of Details with the term of the message, or else the longest form that fits. A cut
-// sign follows a form that lacks more than the term.
-func (w Writer) DetailsWithTerm(m *view.Message, width int) Text {
-	details := w.Values(m)
-	var forms []Text
-	for i, text := range details {
-		form := Text{{Text: text, Refuses: m.Reject}}
-		if i > 0 {
-			form = join(" ", form, cutSign)
-		}
-		forms = append(forms, form)
-	}
-	if forms == nil {
-		forms = []Text{nil}
-	}
-	namesTerm := m.Type == raftpb.MsgVote || m.Type == raftpb.MsgPreVote || tellsOnlyTerm(m)
-	if m.Term > 0 && !namesTerm {
-		forms = slices.Insert(forms, 0, join(w.phrase(", "), forms[0], minor(w.phrase("term %d", m.Term))))
-	}
-	return w.fit(width, slices.Values(forms))
-}
-
 // Values is Details for a reader who checks what raft does with a message. A refusal keeps its hint as long as it keeps any
 // number.
 func (w Writer) Values(m *view.Message) []string {

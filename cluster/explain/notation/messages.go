@@ -29,12 +29,8 @@ func (w Writer) MessageWithHint(m *view.Message, width int) Text {
 	return w.Messages([]*view.Message{m}, nil, width)
 }
 
-// WaitingMessages returns the messages of a Ready that waits. Only their types, receivers and counts are known.
-func (w Writer) WaitingMessages(counts view.MessageCounts, width int) Text {
-	return w.fitBatches(countedBatches(counts), width)
-}
-
-// WaitingMessagesOf is WaitingMessages for a node. It adds the position of a snapshot, which the node's progress has.
+// WaitingMessagesOf returns the messages of a node's Ready that waits. Only their types, receivers and counts are known, and
+// the position of a snapshot, which the node's progress has.
 func (w Writer) WaitingMessagesOf(n *view.Node, counts view.MessageCounts, width int) Text {
 	batches := countedBatches(counts)
 	for i := range batches {

@@ -109,9 +109,9 @@ func (q *queues) read(l *cluster.Lab, step int) {
 			now[i] = since
 		}
 	}
-	for _, member := range elements(dig(reflect.ValueOf(l), "members")) {
-		for _, process := range []string{"node", "starting"} {
-			id, r := view.NodeID(dig(member, "id").Uint()), dig(member, process, "raw", "rn", "raft")
+	for _, member := range elements(reflect.ValueOf(l.Sim.Members.All)) {
+		for _, process := range []string{"Node", "starting"} {
+			id, r := view.NodeID(dig(member, "ID").Uint()), dig(member, process, "raw", "rn", "raft")
 			counts := map[raftcalls.Envelope]int{}
 			for _, m := range slices.Concat(elements(dig(r, "msgs")), elements(dig(r, "msgsAfterAppend"))) {
 				e := raftcalls.Envelope{Type: raftpb.MessageType(dig(m, "Type").Int()), To: view.NodeID(dig(m, "To").Uint())}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
+	"raftviz/cluster/explain/trace"
 	"raftviz/cluster/explain/whycause"
 	"raftviz/cluster/internal/casetest"
 	"raftviz/cluster/labtest"
@@ -50,7 +51,7 @@ func (a *asker) ask(q casetest.Question) {
 		"ChangeOf":           func() { a.causes(f.ChangeOf(id)) },
 		"IsUnwanted":         func() { a.Println(f.IsUnwanted(n)) },
 		"OfStory": func() {
-			story, err := lab.Trace(q.Word(1), 0, v.Step)
+			story, err := trace.Of(lab.History, q.Word(1), 0, v.Step)
 			if err != nil {
 				a.T.Fatal(err)
 			}

@@ -103,7 +103,7 @@ func (t *try) carryOn() {
 func (t *try) settle() {
 	t.command("settle")
 	delay := 0
-	for _, m := range t.Lab.InFlight() {
+	for _, m := range t.Lab.View().Messages {
 		_, longest := t.Lab.View().Delays(m.From, m.To)
 		delay = max(delay, longest)
 	}

@@ -106,7 +106,7 @@ func (t *try) cutLink(id view.NodeID) {
 
 // stir makes the leader send something, if no message is in flight.
 func (t *try) stir(id view.NodeID) {
-	if len(t.Lab.InFlight()) == 0 {
+	if len(t.Lab.View().Messages) == 0 {
 		t.put(id)
 		t.command("settle %d", t.leaderOr(id))
 	}
@@ -120,8 +120,8 @@ func (t *try) loseMessages(id view.NodeID) {
 // shuffle delivers, drops and copies some messages in a random order.
 func (t *try) shuffle(id view.NodeID) {
 	t.stir(id)
-	for left := t.chance.Between(2, 8); left > 0 && len(t.Lab.InFlight()) > 0; left-- {
-		m := oneOf(t, t.Lab.InFlight())
+	for left := t.chance.Between(2, 8); left > 0 && len(t.Lab.View().Messages) > 0; left-- {
+		m := oneOf(t, t.Lab.View().Messages)
 		switch {
 		case t.chance.OneIn(6):
 			t.command("drop %s", engine.LinkAndType(m.Message))

@@ -84,9 +84,9 @@ func (r *programRun) numbered(given ownRequest) sentRequest {
 
 // send sends one of the user's requests, and keeps its call.
 func (r *programRun) send(request sentRequest, via string) {
-	before := len(r.lab.Processes().UserCalls)
+	before := len(r.lab.Processes().Debuggee.UserCalls)
 	r.do("%s", request.filled.line(via))
-	r.calls[request.given] = append(r.calls[request.given], r.lab.Processes().UserCalls[before:]...)
+	r.calls[request.given] = append(r.calls[request.given], r.lab.Processes().Debuggee.UserCalls[before:]...)
 }
 
 // sendAll sends each of the run's own requests to the leader.

@@ -120,7 +120,7 @@ func partOf(row *view.ComparedRow) string {
 	return engine.WithoutNumbers(row.Request)
 }
 
-func (f *finding) hasMovedClock() bool { return f.lab.Processes().LaterSeconds > 0 }
+func (f *finding) hasMovedClock() bool { return f.lab.Processes().Debuggee.LaterSeconds > 0 }
 
 // breachBefore returns the breach of a run that can have led to its harm, nil for none.
 func (f *finding) breachBefore() *view.Breach {

@@ -66,7 +66,7 @@ func (j *harmJudge) DoLine(l engine.Line) (*finding, error) {
 	if j.Lab == nil || engine.EndsSearch(ran.err) || errors.Is(ran.err, context.Canceled) {
 		return nil, ran.err
 	}
-	if err := j.Lab.Processes().Unsupported; err != nil {
+	if err := j.Lab.Processes().Debuggee.Unsupported; err != nil {
 		return nil, err
 	}
 	if last, f := j.harmOf(ran); f != nil && j.counts(f) {
@@ -116,7 +116,7 @@ func (j *harmJudge) runLine(l engine.Line) ranLine {
 // counts reports whether a harm ends the run. After a jump of its clock, a correct program can end leases or stop. But its
 // nodes must still show the same store.
 func (j *harmJudge) counts(f *finding) bool {
-	if j.Lab.Processes().LaterSeconds == 0 {
+	if j.Lab.Processes().Debuggee.LaterSeconds == 0 {
 		return true
 	}
 	return f.kind == wrongStore && showStores(j.Lab.View().Timing.Compared.FirstWrong())
@@ -190,11 +190,11 @@ func (j *harmJudge) breached() *finding {
 func (j *harmJudge) hasPanicked(from int) bool {
 	answer := j.Lab.View().Timing.Answer
 	hasFailed := answer.Status == 0 && answer.Body != ""
-	return hasFailed && len(j.Lab.HandlerPanics(j.Steps()-1)) > len(j.Lab.HandlerPanics(from-1))
+	return hasFailed && len(j.Lab.Processes().HandlerPanics(j.Steps()-1)) > len(j.Lab.Processes().HandlerPanics(from-1))
 }
 
 func (j *harmJudge) panicked() *finding {
-	all := j.Lab.HandlerPanics(j.Steps() - 1)
+	all := j.Lab.Processes().HandlerPanics(j.Steps() - 1)
 	const keepsConnection = `expect answer.status != 0 || answer.body == ""`
 	return &finding{kind: handlerPanic, detail: all[len(all)-1], check: keepsConnection, isExplained: true}
 }

@@ -138,7 +138,7 @@ func (r *programRun) learnMembers() {
 
 // has reports whether an event of a kind has occurred from a step on.
 func (r *programRun) has(from int, kind view.EventKind) (found bool) {
-	r.lab.Walk(from, func(_ int, events []view.Event) bool {
+	r.lab.Kept().Walk(from, func(_ int, events []view.Event) bool {
 		found = slices.ContainsFunc(events, func(e view.Event) bool { return e.Kind == kind })
 		return !found
 	})

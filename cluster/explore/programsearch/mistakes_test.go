@@ -156,7 +156,7 @@ func TestOnlyARetryCountsAsARepeatedEntry(t *testing.T) {
 	script := labtest.Lines("settle; campaign 1; settle; isolate 1; http POST /o/list a; http POST /o/list a; tick 1 3; heal; until caughtUp")
 	for f, want := range map[*fake]int{&twoParts: 0, &withoutIDs: 0, {retryTicks: 2}: 2} {
 		lab := must(runScript(f.program(), script))
-		if got := lab.ProgramWarnings(lab.Len() - 1); len(got) != want {
+		if got := lab.Processes().Warnings(lab.Len() - 1); len(got) != want {
 			t.Errorf("the warnings are %v, want %d", got, want)
 		}
 	}

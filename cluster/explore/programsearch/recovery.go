@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"raftviz/cluster"
+	"raftviz/cluster/act"
 	"raftviz/cluster/explain/whycause"
 	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/nodefacts"
@@ -49,7 +50,7 @@ var errGivenUp = errors.New("the members have not caught up")
 func (w *recoveryWait) run(l *cluster.Lab) error {
 	begin, election := l.View(), l.Settings().Election
 	steadySince, term := begin.Tick, begin.Term()
-	return l.Until(func(v *view.View) (bool, error) {
+	return act.Until(l.Sim, func(v *view.View) (bool, error) {
 		if v.CaughtUp() {
 			return true, nil
 		}

@@ -40,7 +40,7 @@ func wasRemoved(l *cluster.Lab, v *view.View, n *view.Node) bool {
 }
 
 func hasPanickedAfterStart(l *cluster.Lab, v *view.View, id view.NodeID) bool {
-	if exit := l.Processes().Exits[id]; exit == nil || exit.Panic == "" {
+	if exit := l.Processes().Debuggee.Exits[id]; exit == nil || exit.Panic == "" {
 		return false
 	}
 	step, stop := l.Kept().Last(v.Step, func(_ int, e *view.Event) bool { return e.Kind == view.Stopped && e.Node == id })
@@ -82,5 +82,5 @@ func (f *finding) exit() *debuggee.Exit {
 	if f == nil || f.kind != stoppedNode {
 		return &debuggee.Exit{}
 	}
-	return cmp.Or(f.lab.Processes().Exits[f.Node], &debuggee.Exit{})
+	return cmp.Or(f.lab.Processes().Debuggee.Exits[f.Node], &debuggee.Exit{})
 }

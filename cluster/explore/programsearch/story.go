@@ -132,7 +132,7 @@ func (f *finding) sayCause() *say.Text {
 		return say.New("But %s. Check that the ID by which a request finds its result is unique among all nodes and restarts.", overlap)
 	}
 	if f.hasMovedClock() {
-		return say.New("Before the restart, the clocks of all nodes moved forward by %d s. Look for time.Now where an entry is applied: the proposer must put the time into the entry.", f.lab.Processes().LaterSeconds)
+		return say.New("Before the restart, the clocks of all nodes moved forward by %d s. Look for time.Now where an entry is applied: the proposer must put the time into the entry.", f.lab.Processes().Debuggee.LaterSeconds)
 	}
 	return f.sayCauseOfStores()
 }

@@ -54,7 +54,7 @@ func (t *tally) add(r *programRun) {
 		t.requests[i].add(say.Each(r.calls[count.given], (*debuggee.Call).Answer)...)
 	}
 	t.addRepeats(r)
-	r.lab.Walk(0, func(step int, events []view.Event) bool {
+	r.lab.Kept().Walk(0, func(step int, events []view.Event) bool {
 		if c := r.lab.Step(step).Timing.Compared; c != nil && c.Step == step {
 			t.addComparison(r, c)
 		}
@@ -96,7 +96,7 @@ func (t *tally) addComparison(r *programRun, c *view.Comparison) {
 }
 
 func (t *tally) addRepeats(r *programRun) {
-	for _, repeat := range r.lab.Processes().Repeats(r.lab.Len()) {
+	for _, repeat := range r.lab.Processes().Debuggee.Repeats(r.lab.Len()) {
 		if repeat.Call.Request != nil { // one warning stands for all puts
 			t.warn(keysOfPuts, repeat.Say(), r.seed)
 		} else {

@@ -26,7 +26,7 @@ type Past struct {
 	returned map[view.NodeID]uint64
 }
 
-// Read reads the steps of a run. walk is Lab.Walk.
+// Read reads the steps of a run. walk is history.Kept.Walk.
 func Read(walk func(from int, each func(step int, events []view.Event) bool)) *Past {
 	p := &Past{
 		keys: map[string]bool{}, puts: map[uint64]*view.Request{}, committed: map[uint64]uint64{},

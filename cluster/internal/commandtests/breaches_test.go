@@ -35,7 +35,7 @@ func TestVotesForALostEntryAreABreach(t *testing.T) {
 	l := playLines(t, "cluster index=5; campaign 2; settle; loop 1 "+command.LoopText(file)+"; put x 1; settle 2,3; deliver 2->1; campaign 1; stage 1; "+
 		"settle 3; crash 1; restart 1; campaign 1; deliver 3->1; violated leader-completeness")
 	want := "it asked for votes with entry 1/7, restarted without this entry, and was elected in the same term"
-	if found := l.Breaches(l.Len()); len(found) != 1 || found[0].Text.String() != want {
+	if found := l.History.Breaches(l.Len()); len(found) != 1 || found[0].Text.String() != want {
 		t.Errorf("the breaches are %v, want %q", found, want)
 	}
 }
@@ -85,7 +85,7 @@ func TestOrdersThatAreWrongOnlyInSomeClusters(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			l := playLines(t, test.commands)
-			got := strings.Join(say.Each(l.Breaches(l.Len()), (*view.Breach).String), "\n")
+			got := strings.Join(say.Each(l.History.Breaches(l.Len()), (*view.Breach).String), "\n")
 			if !strings.HasSuffix(got, test.want) || test.want == "" && got != "" {
 				t.Errorf("the breaches are %q, want %q", got, test.want)
 			}

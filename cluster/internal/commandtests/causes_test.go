@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/act"
 	"raftviz/cluster/internal/random"
 	"raftviz/cluster/labtest"
 )
@@ -73,7 +74,7 @@ func TestAnswersThatAreNotLinearizableGetTheirCause(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			l := playLines(t, test.commands)
-			found := l.Linearizable(l.Len() - 1)
+			found := act.CheckLinearizable(l.Sim, l.Len()-1)
 			if len(found) != 1 {
 				t.Fatalf("there are %d violations, want 1", len(found))
 			}
@@ -129,7 +130,7 @@ func checkCauses(t *testing.T, seed uint64, commands, cause string) int {
 		}
 		t.Log(line, playLine(t, l, line))
 	}
-	found := l.Linearizable(l.Len() - 1)
+	found := act.CheckLinearizable(l.Sim, l.Len()-1)
 	for _, v := range found {
 		for part := range strings.SplitSeq(v.Cause.String(), ". Also: ") {
 			if !strings.HasPrefix(part, cause) {

@@ -9,6 +9,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster"
+	"raftviz/cluster/act"
 	"raftviz/cluster/command/testdata/draw"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
@@ -26,10 +27,10 @@ var trials = map[string]trial{
 	},
 	"change": func(l *cluster.Lab, n *view.Node) (view.Denial, error) {
 		cc := raftpb.ConfChangeV2{Changes: []raftpb.ConfChangeSingle{{Type: raftpb.ConfChangeRemoveNode, NodeID: 1}}}
-		return n.DeniesChange(l.View().Timing, cc.Size(), false), l.ChangeVia(n.ID, cc.Changes, cc.Transition)
+		return n.DeniesChange(l.View().Timing, cc.Size(), false), act.Change(l.Sim, n.ID, cc.Changes, cc.Transition)
 	},
 	"leave-joint": func(l *cluster.Lab, n *view.Node) (view.Denial, error) {
-		return n.DeniesChange(l.View().Timing, new(raftpb.ConfChangeV2).Size(), true), l.LeaveJointVia(n.ID)
+		return n.DeniesChange(l.View().Timing, new(raftpb.ConfChangeV2).Size(), true), act.LeaveJoint(l.Sim, n.ID)
 	},
 }
 

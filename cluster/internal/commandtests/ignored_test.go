@@ -98,7 +98,7 @@ func warningsOf(t *testing.T, commands string) (texts []string) {
 			t.Fatalf("%s: %v", line, err)
 		}
 	}
-	s.Lab().Walk(0, func(_ int, events []view.Event) bool {
+	s.Lab().Kept().Walk(0, func(_ int, events []view.Event) bool {
 		for _, e := range events {
 			if e.Kind.Weight() == view.Warning {
 				texts = append(texts, e.String())

@@ -102,7 +102,7 @@ func TestBrokenRulesBreachTheContractInTheirLane(t *testing.T) {
 		rule.ForgetVoteOnRestart:         {"", "crash 3; restart 3", rule.KeepPromises},
 	} {
 		l := playLines(t, async+c.settings+elected+"violate "+r.String()+" on 3; "+c.commands)
-		got := say.Each(l.Breaches(l.Len()-1), func(b *view.Breach) rule.Obligation { return b.Obligation })
+		got := say.Each(l.History.Breaches(l.Len()-1), func(b *view.Breach) rule.Obligation { return b.Obligation })
 		if !slices.Equal(got, []rule.Obligation{c.want}) {
 			t.Errorf("%v breaches %v, want %v", r, got, c.want)
 		}

@@ -51,7 +51,7 @@ func TestARefusalSaysWhy(t *testing.T) {
 
 // lastRefusal returns the text of the newest Refused event, "" for none.
 func lastRefusal(l *cluster.Lab) (text string) {
-	l.Walk(0, func(_ int, events []view.Event) bool {
+	l.Kept().Walk(0, func(_ int, events []view.Event) bool {
 		for _, e := range events {
 			if e.Kind == view.Refused {
 				text = e.String()

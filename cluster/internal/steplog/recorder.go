@@ -12,6 +12,7 @@ import (
 	"raftviz/cluster/internal/slab"
 	"raftviz/cluster/safety"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
 
@@ -57,6 +58,11 @@ type Recorder struct {
 // New returns a recorder without steps. timing is nil for steps that come from outside.
 func New(checker *safety.Checker, timing *view.Timing) Recorder {
 	return Recorder{History: history.New(), Safety: checker, timing: timing}
+}
+
+// NewChecker returns the checker of safety for a cluster with these settings.
+func NewChecker(s setting.Settings) *safety.Checker {
+	return safety.New().WithLeaseReads(s.ReadOnly == "lease")
 }
 
 // Len returns the number of recorded steps, which is the number of the current step.

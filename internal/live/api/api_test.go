@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"raftviz/cluster/explain/trace"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
@@ -226,7 +227,7 @@ func TestWaitForCommitFailsWithoutAQuorum(t *testing.T) {
 	s.check(leader, "GET", "/x", "", 404, "Failed to GET\n")
 	lab := s.cluster.Lab()
 	for request, has204 := range map[uint64]bool{1: true, 2: false} {
-		story, err := lab.Trace("/x", request, lab.Len()-1)
+		story, err := trace.Of(lab.History, "/x", request, lab.Len()-1)
 		if err != nil || strings.HasPrefix(story.Outcome.String(), "answered") != has204 {
 			t.Errorf("request %d has the trace %v (%v); it got 204: %v", request, story, err, has204)
 		}

@@ -13,7 +13,9 @@ import (
 	"unicode/utf8"
 
 	"raftviz/cluster"
+	"raftviz/cluster/act"
 	"raftviz/cluster/endpoint"
+	"raftviz/cluster/realtime"
 	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
@@ -38,14 +40,14 @@ func (m *store) Get(_ context.Context, key string, _ bool) (string, bool, error)
 
 func (m *store) Add(_ context.Context, id view.NodeID, _ string) error {
 	if id > 4 {
-		return cluster.ErrPending
+		return realtime.ErrPending
 	}
 	return nil
 }
 
 func (m *store) Remove(_ context.Context, id view.NodeID) error {
 	if id > 4 {
-		return cluster.ErrNoLeader
+		return realtime.ErrNoLeader
 	}
 	return nil
 }
@@ -101,7 +103,7 @@ func FuzzHandler(f *testing.F) {
 			t.Fatalf("%q: the reply is not one line: %q", raw, w.Body)
 		}
 		for key, value := range m.content {
-			if !utf8.ValidString(key) || !utf8.ValidString(value) || cluster.IsReservedURI(key) || key == "" {
+			if !utf8.ValidString(key) || !utf8.ValidString(value) || act.IsReservedURI(key) || key == "" {
 				t.Fatalf("%q puts %q = %q, which is not allowed", raw, key, value)
 			}
 		}

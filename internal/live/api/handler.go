@@ -9,8 +9,9 @@ import (
 	"slices"
 	"time"
 
-	"raftviz/cluster"
+	"raftviz/cluster/act"
 	"raftviz/cluster/endpoint"
+	"raftviz/cluster/realtime"
 	"raftviz/cluster/record"
 	"raftviz/cluster/view"
 	"raftviz/internal/live/watch"
@@ -44,8 +45,8 @@ func NewHandler(m endpoint.Member) http.Handler {
 		"/metrics":          limit(newMetrics(m)),
 	}
 	// Other processes can only watch a live cluster.
-	if live := m.Record().Lab.Live(); live != nil {
-		h.resources[watch.Path] = limit(watch.Handler(live))
+	if lab := m.Record().Lab; lab.Live() != nil {
+		h.resources[watch.Path] = limit(watch.Handler(lab))
 	}
 	return h
 }
@@ -57,7 +58,7 @@ func (h *handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "text/plain; charset=utf-8")
 		w.Header().Set("X-Content-Type-Options", "nosniff")
 	}
-	own := cluster.IsReservedURI(r.RequestURI)
+	own := act.IsReservedURI(r.RequestURI)
 	switch {
 	case !slices.Contains(methods, r.Method):
 		w.Header()["Allow"] = methods
@@ -109,12 +110,12 @@ func (h *handler) refuse(w http.ResponseWriter, r *http.Request, err error) {
 		status, text = http.StatusRequestEntityTooLarge, "the body is larger than 1 MiB"
 	case errors.As(err, new(*endpoint.Invalid)):
 		status = http.StatusBadRequest
-	case errors.Is(err, cluster.ErrPending), errors.Is(err, errLastVoter), errors.Is(err, errOtherURL):
+	case errors.Is(err, realtime.ErrPending), errors.Is(err, errLastVoter), errors.Is(err, errOtherURL):
 		status = http.StatusConflict
 	case errors.Is(err, context.Canceled):
 		text = "the server is stopping"
 	}
-	canSucceedLater := status == http.StatusServiceUnavailable || errors.Is(err, cluster.ErrPending)
+	canSucceedLater := status == http.StatusServiceUnavailable || errors.Is(err, realtime.ErrPending)
 	if a, advises := h.Member.(adviser); advises && canSucceedLater && r.Context().Err() == nil {
 		if advice := a.Advise(r.Context(), r.Method, err); advice != "" {
 			text += ". " + advice

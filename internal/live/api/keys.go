@@ -6,7 +6,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"raftviz/cluster"
+	"raftviz/cluster/act"
 	"raftviz/cluster/endpoint"
 )
 
@@ -23,7 +23,7 @@ func (h *handler) serveKey(w http.ResponseWriter, r *http.Request, body string) 
 
 // put serves PUT /KEY.
 func (h *handler) put(w http.ResponseWriter, r *http.Request, value string) error {
-	key, commit := cluster.CutParameter(r.RequestURI, cluster.WaitForCommit)
+	key, commit := act.CutParameter(r.RequestURI, act.WaitForCommit)
 	switch {
 	case key == "":
 		return &endpoint.Invalid{Reason: "the key is empty"}
@@ -46,10 +46,10 @@ func (h *handler) put(w http.ResponseWriter, r *http.Request, value string) erro
 
 // get serves GET /KEY.
 func (h *handler) get(w http.ResponseWriter, r *http.Request) error {
-	key, confirmed := cluster.CutParameter(r.RequestURI, cluster.Linearizable)
+	key, confirmed := act.CutParameter(r.RequestURI, act.Linearizable)
 	value, found, err := h.Get(r.Context(), key, confirmed)
 	// This comes after Get, so that the node has caught up. With the parameter twice, the key has it once.
-	uri := strings.Replace(r.RequestURI, cluster.Linearizable+"&"+cluster.Linearizable, cluster.Linearizable, 1)
+	uri := strings.Replace(r.RequestURI, act.Linearizable+"&"+act.Linearizable, act.Linearizable, 1)
 	if whole, isKey := h.keyWithParameter(uri, key); isKey && (!found || uri != r.RequestURI) {
 		value, found = whole, true
 	}

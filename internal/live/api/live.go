@@ -9,8 +9,8 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster"
 	"raftviz/cluster/endpoint"
+	"raftviz/cluster/realtime"
 	"raftviz/cluster/view"
 	"raftviz/internal/live"
 )
@@ -81,17 +81,17 @@ func (m *liveMember) Advise(_ context.Context, _ string, refusal error) string {
 		return "Restart it, or ask another member."
 	case paused:
 		return "Resume the paused cluster."
-	case errors.Is(refusal, cluster.ErrPending): // its text says it
+	case errors.Is(refusal, realtime.ErrPending): // its text says it
 		return ""
 	}
 	return "Try again when a majority of the members is up and connected."
 }
 
 // request sends a request to the node, and waits for the answer.
-func (m *liveMember) request(ctx context.Context, kind view.RequestKind, key, value string) (answer cluster.Answer, err error) {
+func (m *liveMember) request(ctx context.Context, kind view.RequestKind, key, value string) (answer realtime.Answer, err error) {
 	err = m.withLeader(ctx, func() error {
-		answers := make(chan cluster.Answer, 1)
-		err := m.cluster.Lab().Ask(kind, m.id, key, value, func(a cluster.Answer) { answers <- a })
+		answers := make(chan realtime.Answer, 1)
+		err := m.cluster.Lab().Ask(kind, m.id, key, value, func(a realtime.Answer) { answers <- a })
 		if err != nil {
 			return err
 		}
@@ -117,7 +117,7 @@ func (m *liveMember) reconfigure(ctx context.Context, cc raftpb.ConfChange) erro
 	return m.withLeader(ctx, func() error {
 		results := make(chan error, 1)
 		err := m.cluster.Lab().Reconfigure(m.id, cc, func(err error) { results <- err })
-		if errors.As(err, new(*cluster.Spent)) {
+		if errors.As(err, new(*realtime.Spent)) {
 			return &endpoint.Invalid{Reason: err.Error()}
 		}
 		if err != nil {
@@ -128,16 +128,16 @@ func (m *liveMember) reconfigure(ctx context.Context, cc raftpb.ConfChange) erro
 	})
 }
 
-// withLeader calls request. It repeats this while the error is cluster.ErrNoLeader, for at most
+// withLeader calls request. It repeats this while the error is realtime.ErrNoLeader, for at most
 // leaderTime.
 func (m *liveMember) withLeader(ctx context.Context, request func() error) error {
-	if err := request(); !errors.Is(err, cluster.ErrNoLeader) {
+	if err := request(); !errors.Is(err, realtime.ErrNoLeader) {
 		return err // the usual case, which needs no ticker
 	}
 	end := time.Now().Add(leaderTime)
 	for range endpoint.Every(ctx, leaderPoll) {
 		err := request()
-		if !errors.Is(err, cluster.ErrNoLeader) {
+		if !errors.Is(err, realtime.ErrNoLeader) {
 			return err
 		}
 		if time.Now().After(end) {

@@ -12,7 +12,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster"
+	"raftviz/cluster/act"
 	"raftviz/cluster/endpoint"
 	"raftviz/cluster/view"
 	"raftviz/internal/live"
@@ -36,7 +36,7 @@ type change struct {
 
 // changeMember serves POST /ID, which adds a member at url, and DELETE /ID, which removes one.
 func (h *handler) changeMember(w http.ResponseWriter, r *http.Request, url string) error {
-	path, commit := cluster.CutParameter(r.RequestURI, cluster.WaitForCommit)
+	path, commit := act.CutParameter(r.RequestURI, act.WaitForCommit)
 	// Base 0 accepts numbers like 0x4, as raftexample does.
 	id, err := strconv.ParseUint(strings.TrimPrefix(path, "/"), 0, 64)
 	c := change{view.NodeID(id), r.Method == http.MethodPost}
@@ -125,7 +125,7 @@ type listedMember struct {
 
 // members serves GET /_raftviz/members with the configuration that the node has applied.
 func (h *handler) members(w http.ResponseWriter, r *http.Request) {
-	if _, confirmed := cluster.CutParameter(r.RequestURI, cluster.Linearizable); confirmed {
+	if _, confirmed := act.CutParameter(r.RequestURI, act.Linearizable); confirmed {
 		if _, _, err := h.Get(r.Context(), r.URL.Path, true); err != nil { // the node catches up for the read of any key
 			h.refuse(w, r, err)
 			return

@@ -7,7 +7,6 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster"
 	"raftviz/cluster/endpoint"
 	"raftviz/cluster/explain/availability"
 	"raftviz/cluster/view"
@@ -83,7 +82,7 @@ func (c *collector) Collect(to chan<- prometheus.Metric) {
 }
 
 // collectMessages sends a counter for each type of message whose count is not 0.
-func collectMessages(to chan<- prometheus.Metric, d *prometheus.Desc, counts *[cluster.MessageTypes]uint64, name string) {
+func collectMessages(to chan<- prometheus.Metric, d *prometheus.Desc, counts *[view.MessageTypes]uint64, name string) {
 	for t, count := range counts {
 		if count > 0 {
 			to <- prometheus.MustNewConstMetric(d, prometheus.CounterValue, float64(count), name, raftpb.MessageType(t).String())

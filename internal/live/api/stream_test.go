@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"raftviz/cluster"
+	"raftviz/cluster/act"
 	"raftviz/cluster/endpoint"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/record"
@@ -150,7 +151,7 @@ func TestTheStreamReportsSkippedSteps(t *testing.T) {
 	}
 	defer lab.Close()
 	lab.Keep(40)
-	if err := lab.Run(30); err != nil {
+	if err := act.Run(lab.Sim, 30); err != nil {
 		t.Fatal(err)
 	}
 	oldest := lab.Oldest()

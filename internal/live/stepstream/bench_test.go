@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftviz/cluster"
+	"raftviz/cluster/act"
 	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 )
@@ -20,7 +21,7 @@ func leaderSteps(b *testing.B) (list []*view.Step) {
 	}
 	defer l.Close()
 	for l.View().Leader() == 0 {
-		if err := l.Run(1); err != nil {
+		if err := act.Run(l.Sim, 1); err != nil {
 			b.Fatal(err)
 		}
 	}
@@ -33,7 +34,7 @@ func leaderSteps(b *testing.B) (list []*view.Step) {
 			b.Fatal(err)
 		}
 		if i%10 == 0 {
-			if err := l.TickAll(1); err != nil {
+			if err := act.TickAll(l.Sim, 1); err != nil {
 				b.Fatal(err)
 			}
 		}

@@ -14,6 +14,8 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster"
+	"raftviz/cluster/act"
+	"raftviz/cluster/command"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 	"raftviz/cluster/setting"
@@ -37,27 +39,27 @@ func labWithManyEvents(t testing.TB) *cluster.Lab {
 			t.Fatal(err)
 		}
 	}
-	must(l.Run(40))
+	must(act.Run(l.Sim, 40))
 	for i := range 60 {
 		must(l.Put(fmt.Sprint("key", i%7), "value", l.View().Leader()))
-		must(l.Run(1))
+		must(act.Run(l.Sim, 1))
 		lead := l.View().Leader()
 		other := lead%3 + 1
 		switch i {
 		case 10:
-			must(l.Partition([][]view.NodeID{{other}}))
+			must(act.Partition(l.Sim, [][]view.NodeID{{other}}))
 		case 40:
-			must(l.Partition(nil))
-			must(l.Run(30))
+			must(act.Partition(l.Sim, nil))
+			must(act.Run(l.Sim, 30))
 		case 45:
 			must(l.Crash(other, true))
 		case 50:
-			must(l.Restart(other))
-			must(l.Read("key1", lead))
-			must(l.Run(30))
+			must(act.Restart(l.Sim, other))
+			must(command.Find("read").Run(l, command.Args{"KEY": "key1", "via": lead}))
+			must(act.Run(l.Sim, 30))
 		case 55:
-			must(l.Add(4, true))
-			must(l.Run(30))
+			must(act.Add(l.Sim, 4, true))
+			must(act.Run(l.Sim, 30))
 		}
 	}
 	return l
@@ -108,8 +110,8 @@ func TestAStorageThatIsLongerThanTheLogCanBeDecoded(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer l.Close()
-	err = errors.Join(l.Settle(), l.Campaign(1), l.Settle(), l.Isolate(1), l.Put("x", "lost", 1), l.Put("y", "lost", 1),
-		l.Campaign(2), l.Settle(), l.Heal(), l.Run(2))
+	err = errors.Join(l.Settle(), l.Campaign(1), l.Settle(), act.Isolate(l.Sim, 1), l.Put("x", "lost", 1), l.Put("y", "lost", 1),
+		l.Campaign(2), l.Settle(), act.Heal(l.Sim), act.Run(l.Sim, 2))
 	if err != nil {
 		t.Fatal(err)
 	}

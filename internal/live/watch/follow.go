@@ -14,7 +14,9 @@ import (
 	"time"
 
 	"raftviz/cluster"
+	"raftviz/cluster/act"
 	"raftviz/cluster/endpoint"
+	"raftviz/cluster/realtime"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/internal/live"
@@ -99,11 +101,11 @@ func (w *watcher) watch(ctx context.Context) {
 	for ctx.Err() == nil {
 		feed := w.lab.RemoteFeed()
 		err := w.readStream(ctx, feed)
-		if errors.Is(err, cluster.ErrOwn) {
+		if errors.Is(err, realtime.ErrOwn) {
 			return
 		}
 		wait := retryTime
-		if errors.Is(err, cluster.ErrWatched) {
+		if errors.Is(err, realtime.ErrWatched) {
 			wait = watchedRetryTime
 		}
 		_ = retryWhilePaused(ctx, func() error { return feed.End(say.New("its process sends no steps: %s", reason(err))) })
@@ -127,7 +129,7 @@ func (w *watcher) warn(err error) error {
 	}
 	w.lab.Lock()
 	defer w.lab.Unlock()
-	return cmp.Or(w.lab.Note(w.warned), err)
+	return cmp.Or(act.Note(w.lab.Sim, w.warned), err)
 }
 
 // reason returns the text of an error of readStream, without the URL.
@@ -145,7 +147,7 @@ func reason(err error) *say.Text {
 }
 
 // readStream connects to the process and reads its stream until it ends. The error is never nil.
-func (w *watcher) readStream(ctx context.Context, feed *cluster.RemoteFeed) error {
+func (w *watcher) readStream(ctx context.Context, feed *realtime.RemoteFeed) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, w.url+Path, nil)
@@ -206,12 +208,12 @@ type reader struct {
 }
 
 // next reads the next step. The error is io.EOF at the end of the stream.
-func (r *reader) next() (*cluster.RemoteStep, error) {
+func (r *reader) next() (*realtime.RemoteStep, error) {
 	s, begins, err := r.decoder.Decode()
 	if err != nil {
 		return nil, err
 	}
-	w := &cluster.RemoteStep{Whole: begins, Kind: s.Kind, Node: s.Node, Stage: s.Stage, Message: s.Message, Events: s.Events}
+	w := &realtime.RemoteStep{Whole: begins, Kind: s.Kind, Node: s.Node, Stage: s.Stage, Message: s.Message, Events: s.Events}
 	var before []*view.Node
 	switch {
 	case !begins:
@@ -233,7 +235,7 @@ func (r *reader) next() (*cluster.RemoteStep, error) {
 		}
 	}
 	for _, m := range r.decoder.Messages {
-		m.ID = -m.ID // as cluster.RemoteStep requires
+		m.ID = -m.ID // as realtime.RemoteStep requires
 	}
 	r.last = s
 	return w, nil
@@ -243,7 +245,7 @@ func (r *reader) next() (*cluster.RemoteStep, error) {
 // ctx ends before, it returns the error of ctx.
 func retryWhilePaused(ctx context.Context, do func() error) error {
 	for range endpoint.Every(ctx, pausedRetryTime) {
-		if err := do(); !errors.Is(err, cluster.ErrPaused) {
+		if err := do(); !errors.Is(err, realtime.ErrPaused) {
 			return err
 		}
 	}

@@ -9,7 +9,10 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster"
+	"raftviz/cluster/act"
 	"raftviz/cluster/disk"
+	"raftviz/cluster/explain/trace"
+	"raftviz/cluster/realtime"
 	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 	"raftviz/internal/live/stepstream"
@@ -31,9 +34,9 @@ func startManual(t *testing.T, leader view.NodeID) *manual {
 	for id := view.NodeID(1); id <= 3; id++ {
 		d, err := disk.Open("", disk.Contents{Nodes: 3, Node: id})
 		c.must(err)
-		l, err := cluster.NewLive(setting.Defaults(), d, &cluster.Outside{
+		l, err := cluster.NewLive(setting.Defaults(), d, &realtime.Outside{
 			Local:        func(other view.NodeID) bool { return other == id },
-			FirstRequest: uint64(id) * cluster.RequestsOfOne,
+			FirstRequest: uint64(id) * view.RequestsOfOne,
 			Up:           func(view.NodeID, bool) error { return nil },
 			Down:         func(view.NodeID) {},
 			Send:         func(_ view.NodeID, m raftpb.Message) { c.wire = append(c.wire, m) },
@@ -114,7 +117,7 @@ func (c *manual) putKeys() (keys []string) {
 func (c *manual) checkMatched(from int) (early int) {
 	c.Helper()
 	sent, ended := map[int][]string{}, map[int][]string{}
-	c.labs[1].Walk(from, func(_ int, events []view.Event) bool {
+	c.labs[1].Kept().Walk(from, func(_ int, events []view.Event) bool {
 		for _, e := range events {
 			switch e.Kind {
 			case view.Sent:
@@ -144,7 +147,7 @@ func (c *manual) checkMatched(from int) (early int) {
 func (c *manual) checkTraced(key string, nodes ...view.NodeID) {
 	c.Helper()
 	l := c.labs[1]
-	story, err := l.Trace(key, 0, l.Len()-1)
+	story, err := trace.Of(l.History, key, 0, l.Len()-1)
 	c.must(err)
 	if len(story.Entries) != 1 {
 		c.Fatalf("%s has the entries %v: %v", key, story.Entries, story.Outcome)
@@ -200,9 +203,9 @@ func TestALostMessageMatchesNoLaterOne(t *testing.T) {
 	c.wire = nil // no process notices this loss
 	c.exchange()
 	from := c.labs[1].Len()
-	c.must(c.labs[2].Cut(view.Link{From: 2, To: 1}))
+	c.must(act.Cut(c.labs[2].Sim, view.Link{From: 2, To: 1}))
 	c.run(2)
-	c.must(c.labs[2].Heal())
+	c.must(act.Heal(c.labs[2].Sim))
 	c.run(2)
 	c.must(c.labs[3].Offer(3, "next", "v"))
 	c.run(1)

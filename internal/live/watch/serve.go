@@ -25,11 +25,11 @@ const (
 // Handler streams the steps of a live Lab's local nodes until the client disconnects. It begins
 // with the newest step. The caller must limit the number of clients and the time of a write, as
 // package api does.
-func Handler(lab *cluster.Live) http.Handler {
+func Handler(lab *cluster.Lab) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", contentType)
 		w.Header().Set("Cache-Control", "no-store")
-		s := &sender{lab: lab.Lab, to: w}
+		s := &sender{lab: lab, to: w}
 		lastIdle := time.Now()
 		for range endpoint.Every(r.Context(), pollTime) {
 			if s.writeNew() != nil {

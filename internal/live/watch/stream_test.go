@@ -11,8 +11,10 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster"
+	"raftviz/cluster/act"
 	"raftviz/cluster/history"
 	"raftviz/cluster/labtest"
+	"raftviz/cluster/realtime"
 	"raftviz/cluster/safety"
 	"raftviz/cluster/view"
 	"raftviz/internal/live"
@@ -27,7 +29,7 @@ func connected(l *cluster.Lab) (*sender, *reader) {
 }
 
 // receive sends the new steps and returns what the reader makes of them.
-func receive(t testing.TB, s *sender, r *reader) (list []*cluster.RemoteStep) {
+func receive(t testing.TB, s *sender, r *reader) (list []*realtime.RemoteStep) {
 	t.Helper()
 	if err := s.writeNew(); err != nil {
 		t.Fatal(err)
@@ -56,7 +58,7 @@ func singleNode(t testing.TB) *cluster.Lab {
 	l.Lock()
 	defer l.Unlock()
 	for l.View().Leader() == 0 {
-		if err := l.TickAll(1); err != nil {
+		if err := act.TickAll(l.Sim, 1); err != nil {
 			t.Fatal(err)
 		}
 		if err := l.Settle(); err != nil {
@@ -172,7 +174,7 @@ func TestAWatcherFindsViolationsBetweenProcesses(t *testing.T) {
 		}
 	}
 	for _, id := range []view.NodeID{2, 3} {
-		if err := feed.Take(&cluster.RemoteStep{Whole: true, Nodes: []*view.Node{lead(2), lead(id)}}); err != nil {
+		if err := feed.Take(&realtime.RemoteStep{Whole: true, Nodes: []*view.Node{lead(2), lead(id)}}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -183,8 +185,8 @@ func TestAWatcherFindsViolationsBetweenProcesses(t *testing.T) {
 	if paused, halt := lab.Live().Paused(); !paused || halt == nil {
 		t.Error("the violation does not pause the cluster")
 	}
-	if err := feed.Take(&cluster.RemoteStep{Whole: true}); err != cluster.ErrPaused {
-		t.Errorf("a step for a paused cluster gets the error %v, want %v", err, cluster.ErrPaused)
+	if err := feed.Take(&realtime.RemoteStep{Whole: true}); err != realtime.ErrPaused {
+		t.Errorf("a step for a paused cluster gets the error %v, want %v", err, realtime.ErrPaused)
 	}
 }
 
@@ -210,7 +212,7 @@ func FuzzReader(f *testing.F) {
 	if err := l.Crash(1, false); err != nil {
 		f.Fatal(err)
 	}
-	if err := l.Restart(1); err != nil {
+	if err := act.Restart(l.Sim, 1); err != nil {
 		f.Fatal(err)
 	}
 	l.Unlock()
@@ -269,7 +271,7 @@ func TestChangedBytesCauseNoPanic(t *testing.T) {
 }
 
 // recordStep records and checks a step like a RemoteFeed. messages counts the messages that have an ID.
-func recordStep(record *history.History, check *safety.Checker, s *cluster.RemoteStep, messages *int) {
+func recordStep(record *history.History, check *safety.Checker, s *realtime.RemoteStep, messages *int) {
 	setID := func(m *view.Message) {
 		if m.ID < 0 {
 			*messages++

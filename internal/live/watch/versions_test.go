@@ -36,7 +36,7 @@ func TestAStreamThatCannotBeReadIsReportedOnce(t *testing.T) {
 			for w := range warnings {
 				said = append(said, w.String())
 			}
-			p.lab(1).Walk(0, func(_ int, events []view.Event) bool {
+			p.lab(1).Kept().Walk(0, func(_ int, events []view.Event) bool {
 				for _, e := range events {
 					if e.Kind == view.Noted {
 						said = append(said, e.String())

@@ -13,7 +13,9 @@ import (
 	"time"
 
 	"raftviz/cluster"
+	"raftviz/cluster/act"
 	"raftviz/cluster/labtest"
+	"raftviz/cluster/realtime"
 	"raftviz/cluster/view"
 	"raftviz/internal/live"
 )
@@ -82,7 +84,7 @@ func (p *processes) start(id int) {
 	if err != nil {
 		p.Fatal(err)
 	}
-	p.members[id-1] = &process{Cluster: cl, api: serve(p.T, p.apis[id-1], Handler(cl.Lab())), stopFollowing: func() {}}
+	p.members[id-1] = &process{Cluster: cl, api: serve(p.T, p.apis[id-1], Handler(cl.Lab().Lab)), stopFollowing: func() {}}
 	p.Cleanup(func() { p.end(id) })
 	if err := cl.Run(); err != nil {
 		p.Fatal(err)
@@ -147,8 +149,8 @@ func (p *processes) await(what string, holds func() bool) {
 
 // put puts a value through a member, and waits for the answer.
 func (p *processes) put(via int, key, value string) error {
-	answer := make(chan cluster.Answer, 1)
-	if err := p.lab(via).Ask(view.PutRequest, view.NodeID(via), key, value, func(a cluster.Answer) { answer <- a }); err != nil {
+	answer := make(chan realtime.Answer, 1)
+	if err := p.lab(via).Ask(view.PutRequest, view.NodeID(via), key, value, func(a realtime.Answer) { answer <- a }); err != nil {
 		return err
 	}
 	return (<-answer).Err
@@ -318,7 +320,7 @@ func TestWatchersReportNoFalseViolations(t *testing.T) {
 		// A client waits for each answer. A fixed rate would overload a slow machine, so that no leader lasts.
 		ask := func(kind view.RequestKind, key, value string) {
 			answered := make(chan struct{})
-			if lab.Ask(kind, view.NodeID(id), key, value, func(cluster.Answer) { close(answered) }) != nil {
+			if lab.Ask(kind, view.NodeID(id), key, value, func(realtime.Answer) { close(answered) }) != nil {
 				return
 			}
 			select {
@@ -366,7 +368,7 @@ func TestWatchersReportNoFalseViolations(t *testing.T) {
 		}
 		awaitWrites(id%3 + 1)
 		lab.Lock()
-		err = lab.Restart(id)
+		err = act.Restart(lab.Sim, id)
 		lab.Unlock()
 		if err != nil {
 			t.Fatal(err)
@@ -382,7 +384,7 @@ func TestWatchersReportNoFalseViolations(t *testing.T) {
 	p.checkNoViolation()
 	for id := 1; id <= 3; id++ {
 		readSteps(t, p.lab(id).Lab)
-		if err := p.lab(id).Check(); err == nil {
+		if err := act.Check(p.lab(id).Sim); err == nil {
 			t.Errorf("Check succeeds in the process of n%d, although it does not know all clients", id)
 		}
 	}
@@ -391,7 +393,7 @@ func TestWatchersReportNoFalseViolations(t *testing.T) {
 // readSteps checks that all events of the kept steps have a text.
 func readSteps(t *testing.T, l *cluster.Lab) {
 	t.Helper()
-	l.Walk(0, func(step int, events []view.Event) bool {
+	l.Kept().Walk(0, func(step int, events []view.Event) bool {
 		for _, e := range events {
 			if e.String() == "" {
 				t.Fatalf("step %d has an event without a text", step)

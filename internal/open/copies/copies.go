@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"raftviz/cluster"
+	"raftviz/cluster/fromcopies"
 	"raftviz/cluster/repair"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -25,7 +26,7 @@ func Start(e *evidence.Evidence, seed uint64, s State) (*cluster.Lab, error) {
 		return nil, err
 	}
 	for _, id := range s.Restored {
-		if !slices.ContainsFunc(all, func(c cluster.Copy) bool { return c.ID == id && c.Dir != "" }) {
+		if !slices.ContainsFunc(all, func(c fromcopies.Copy) bool { return c.ID == id && c.Dir != "" }) {
 			return nil, say.Errorf("there is no data directory of %v", id)
 		}
 	}
@@ -41,7 +42,7 @@ func Start(e *evidence.Evidence, seed uint64, s State) (*cluster.Lab, error) {
 		c.Leads = c.ID == s.Leader
 		c.Ended = c.Dir != "" && !c.Outdated && slices.Contains(s.Ended, c.ID)
 	}
-	settings := cluster.EtcdSettings()
+	settings := fromcopies.EtcdSettings()
 	settings.Seed, settings.NoStrictCheck = seed, s.NoStrictCheck
 	minor := 0
 	for _, c := range all {
@@ -66,7 +67,7 @@ func Start(e *evidence.Evidence, seed uint64, s State) (*cluster.Lab, error) {
 }
 
 // startedVersions returns the minor version with which each member was started last, as far as the logs say it.
-func startedVersions(e *evidence.Evidence, members []cluster.Copy) (minors []int) {
+func startedVersions(e *evidence.Evidence, members []fromcopies.Copy) (minors []int) {
 	last := map[view.NodeID]string{}
 	for i := range e.Lines {
 		if l := &e.Lines[i]; l.Kind == evidence.Starting && l.Text != nil {
@@ -103,14 +104,14 @@ func completed(members, others map[view.NodeID]repair.Member) map[view.NodeID]re
 }
 
 // of returns the copies of all members, sorted by ID.
-func of(e *evidence.Evidence) ([]cluster.Copy, error) {
+func of(e *evidence.Evidence) ([]fromcopies.Copy, error) {
 	newest := e.Newest()
 	if newest == nil {
 		return nil, say.Errorf("a lab needs data directories, and none is given; logs are not enough")
 	}
-	var all []cluster.Copy
+	var all []fromcopies.Copy
 	for _, m := range e.Members {
-		c := cluster.Copy{ID: m.ID}
+		c := fromcopies.Copy{ID: m.ID}
 		switch {
 		case m.Data != nil:
 			var err error
@@ -123,13 +124,13 @@ func of(e *evidence.Evidence) ([]cluster.Copy, error) {
 		c.Name = m.Name
 		all = append(all, c)
 	}
-	slices.SortFunc(all, func(a, b cluster.Copy) int { return cmp.Compare(a.ID, b.ID) })
+	slices.SortFunc(all, func(a, b fromcopies.Copy) int { return cmp.Compare(a.ID, b.ID) })
 	return all, nil
 }
 
 // Of returns the copy of one member's data, without the name of the member.
-func Of(d *evidence.Data) (c cluster.Copy, err error) {
-	c = cluster.Copy{ID: d.Member, Dir: d.Dir, Hard: d.Hard, Log: d.Log, Damage: d.CannotStart(), Config: d.Config, Etcd: d.Etcd, First: d.First}
+func Of(d *evidence.Data) (c fromcopies.Copy, err error) {
+	c = fromcopies.Copy{ID: d.Member, Dir: d.Dir, Hard: d.Hard, Log: d.Log, Damage: d.CannotStart(), Config: d.Config, Etcd: d.Etcd, First: d.First}
 	if c.Damage == nil && d.Etcd.LacksWAL() {
 		c.Damage = say.New("no record of its WAL was read")
 	}
@@ -154,7 +155,7 @@ func Of(d *evidence.Data) (c cluster.Copy, err error) {
 }
 
 // Read reads the data directory of one member.
-func Read(dir string, o datadir.Options) (*cluster.Copy, error) {
+func Read(dir string, o datadir.Options) (*fromcopies.Copy, error) {
 	places, err := datadir.Find(dir)
 	if err != nil {
 		return nil, err

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"raftviz/cluster"
+	"raftviz/cluster/fromcopies"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
@@ -52,7 +53,7 @@ func lab(t *testing.T, dir string, outdated ...string) (*session.Session, map[st
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := session.Copied(l, func(dir string) (*cluster.Copy, error) { return Read(dir, datadir.Options{}) })
+	s := session.Copied(l, func(dir string) (*fromcopies.Copy, error) { return Read(dir, datadir.Options{}) })
 	t.Cleanup(func() {
 		if err := s.Close(); err != nil {
 			t.Error(err)
@@ -194,7 +195,7 @@ func TestAVoteOfARestoredMemberCanLoseWritesWithoutAPanic(t *testing.T) {
 			all[i].Log, all[i].Hard.Commit = all[i].Log.UpTo(40), 40
 		}
 	}
-	l, err := cluster.Restore(cluster.EtcdSettings(), all)
+	l, err := cluster.Restore(fromcopies.EtcdSettings(), all)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftviz/cluster"
+	"raftviz/cluster/fromcopies"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
@@ -180,7 +180,7 @@ func TestOnlyTheLastStartOfAMemberHasItsVersion(t *testing.T) {
 		{Kind: evidence.Starting, Member: 1, Text: &evidence.Text{Version: "3.6.1"}},
 		{Kind: evidence.PeerInactive, Member: 1, Text: &evidence.Text{Reason: "EOF"}},
 	}}
-	if got := startedVersions(e, []cluster.Copy{{ID: 1}, {ID: 2}}); !slices.Equal(got, []int{6}) {
+	if got := startedVersions(e, []fromcopies.Copy{{ID: 1}, {ID: 2}}); !slices.Equal(got, []int{6}) {
 		t.Errorf("the versions are %v", got)
 	}
 }

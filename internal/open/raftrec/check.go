@@ -106,7 +106,7 @@ func (p *player) collect(m *member, r *Record) {
 		}
 		p.result.Findings = append(p.result.Findings, f)
 	}
-	for _, b := range p.recording.Breaches(v.Step)[p.breaches:] {
+	for _, b := range p.recording.History.Breaches(v.Step)[p.breaches:] {
 		f := evidence.Finding{Breach: b}
 		if p.breaches++; b.Obligation == rule.AdvanceEach && len(m.open) > 0 {
 			f.Detail = m.whereStuck(m.open[0])

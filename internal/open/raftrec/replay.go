@@ -298,7 +298,7 @@ func (p *player) receive(m *member, message *Message) (view.Kind, *view.Message)
 		}
 		p.emit(view.Event{Kind: view.SnapshotReported, Node: n.ID, Peer: message.From, Reason: how})
 		return view.KindNetwork, nil
-	case message.From == 0 || message.From == n.ID || uint(message.Type) >= uint(cluster.MessageTypes):
+	case message.From == 0 || message.From == n.ID || uint(message.Type) >= uint(view.MessageTypes):
 		return view.KindRequest, nil // a read request, or a leader's own acknowledgement
 	case message.ID == 0:
 		p.setID(message) // the sender has no recording

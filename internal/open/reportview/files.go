@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"raftviz/cluster"
+	"raftviz/cluster/fromcopies"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
@@ -71,5 +71,5 @@ func (r files) Lab() (*session.Session, error) {
 	if err != nil {
 		return nil, say.Errorf("open: %w", err)
 	}
-	return session.Copied(lab, func(dir string) (*cluster.Copy, error) { return copies.Read(dir, datadir.Options{}) }), nil
+	return session.Copied(lab, func(dir string) (*fromcopies.Copy, error) { return copies.Read(dir, datadir.Options{}) }), nil
 }

@@ -83,7 +83,7 @@ const maxReadBytes = 32 << 10
 // others. more is false if all steps had been read.
 func (f *Found) Search(lab *cluster.Lab, steps, chunk int) (earlier int, more bool) {
 	kept, read := lab.Kept(), 0
-	f.causes = lab.Causes(kept.Oldest())
+	f.causes = readycause.At(lab.Kept(), kept.Oldest())
 	if f.To < steps {
 		for end := min(f.To+chunk, steps); f.To < end && read < maxReadBytes; f.To++ {
 			f.addWorkedOn(kept, f.To, &read)

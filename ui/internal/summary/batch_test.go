@@ -9,7 +9,9 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster"
+	"raftviz/cluster/act"
 	"raftviz/cluster/disk"
+	"raftviz/cluster/realtime"
 	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 	"raftviz/kv"
@@ -22,7 +24,7 @@ func startLive(t *testing.T) (l *cluster.Live, settle func()) {
 		t.Fatal(err)
 	}
 	var wire []raftpb.Message
-	l, err = cluster.NewLive(setting.Defaults(), d, &cluster.Outside{
+	l, err = cluster.NewLive(setting.Defaults(), d, &realtime.Outside{
 		Local:      func(view.NodeID) bool { return true },
 		Up:         func(view.NodeID, bool) error { return nil },
 		Down:       func(view.NodeID) {},
@@ -75,8 +77,8 @@ func TestEachPutOfABatchHasItsOwnFate(t *testing.T) {
 	}{
 		"appended":    {1, none, Acknowledged},
 		"forwarded":   {2, none, Acknowledged},
-		"lost":        {2, func(l *cluster.Live) error { return l.Isolate(2) }, Lost},
-		"overwritten": {1, func(l *cluster.Live) error { return errors.Join(l.Isolate(1), l.Campaign(2)) }, Overwritten},
+		"lost":        {2, func(l *cluster.Live) error { return act.Isolate(l.Sim, 2) }, Lost},
+		"overwritten": {1, func(l *cluster.Live) error { return errors.Join(act.Isolate(l.Sim, 1), l.Campaign(2)) }, Overwritten},
 	} {
 		t.Run(name, func(t *testing.T) {
 			l, settle := startLive(t)

@@ -11,8 +11,8 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/condition"
+	"raftviz/cluster/explore/can"
 	"raftviz/cluster/say"
-	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 )
 
@@ -146,7 +146,7 @@ func askForWay(m *moment, asked string) {
 		return nil
 	})
 	output, _ := b.session.Do(asked)
-	found, ok := output.(*session.Way)
+	found, ok := output.(*can.Way)
 	if !ok {
 		return
 	}

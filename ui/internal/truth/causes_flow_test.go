@@ -7,6 +7,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/explain/readycause"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/internal/caption/ticksummary"
@@ -24,7 +25,7 @@ func askForReasons(m *moment) {
 		then, from := m.rewound(at), max(at-steps, 0)
 		then.heard = m.heard
 		then.listen(topic{asked: fmt.Sprint("the reasons after step ", from), more: reasonsAfter(from)}, func() {
-			for _, r := range m.lab.Causes(at).Reasons(from) {
+			for _, r := range readycause.At(m.lab.Kept(), at).Reasons(from) {
 				say.English(r.Text)
 			}
 		})

@@ -30,7 +30,7 @@ func askForLacks(m *moment) {
 	for at := m.at; at > max(m.at-recentSteps, 0); at-- {
 		then := m.rewound(at)
 		then.heard = m.heard
-		id, causes := m.step(at).Node, m.lab.Causes(at)
+		id, causes := m.step(at).Node, readycause.At(m.lab.Kept(), at)
 		then.listen(topic{asked: fmt.Sprint("why ready ", id), id: id}, func() { printNotes(causes.NoReady(id)) })
 		if n := then.v.Node(id); isUp(n) && n.ReadyWaiting && !m.mayDrop() {
 			then.listen(topic{asked: fmt.Sprint("why ready ", id), id: id}, func() { printNotes(causes.Ready(id, nil, "")) })
@@ -38,7 +38,7 @@ func askForLacks(m *moment) {
 	}
 	for _, n := range m.v.Nodes {
 		for _, p := range n.Progress {
-			m.listen(topic{asked: fmt.Sprintf("the next of %v on %v", p.ID, n.ID), id: n.ID}, func() { printNotes(m.lab.Causes(m.at).LastMove(n.ID, p.ID)) })
+			m.listen(topic{asked: fmt.Sprintf("the next of %v on %v", p.ID, n.ID), id: n.ID}, func() { printNotes(readycause.At(m.lab.Kept(), m.at).LastMove(n.ID, p.ID)) })
 		}
 	}
 	askForStops(m)

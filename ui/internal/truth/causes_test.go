@@ -7,6 +7,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/explain/readycause"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -38,7 +39,7 @@ func askForCauses(m *moment) {
 		m.ask(topic{asked: fmt.Sprint("why ready ", n.ID, " 3"), id: n.ID})
 		m.listen(topic{asked: "the Ready box", id: n.ID}, func() {
 			if !n.Starting() {
-				causes := m.lab.Causes(m.at)
+				causes := readycause.At(m.lab.Kept(), m.at)
 				say.Each(causes.Line(n.ID, n.Ready, frame.LookBack), say.English)
 				say.Each(causes.BriefLine(n.ID, n.Ready, frame.LookBack), say.English) // its checks take the step from the line before
 			}

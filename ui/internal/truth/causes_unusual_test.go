@@ -6,6 +6,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/explain/readycause"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -16,7 +17,7 @@ import (
 // askForUnusual asks about each step of the run alone, because few steps have such an input.
 func askForUnusual(m *moment) {
 	for at := 1; at <= m.at && !m.mayDrop(); at++ {
-		if text := m.lab.Causes(at).Unusual(at-1, func(*view.Step) bool { return false }); text != nil {
+		if text := readycause.At(m.lab.Kept(), at).Unusual(at-1, func(*view.Step) bool { return false }); text != nil {
 			m.rewound(at).listen(topic{asked: fmt.Sprint("what is unusual in step ", at), id: m.step(at).Node}, func() { say.English(text) })
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftviz/cluster/act"
 	"raftviz/cluster/disk"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -39,7 +40,7 @@ func (m *moment) crashOf(id view.NodeID, power bool) *crashTrial {
 			t.event = eventIn([]*view.Step{b.lab.Step(b.lab.Len() - 1)}, id, view.Crashed)
 		}
 		t.after = b.view().Node(id)
-		t.files, _ = b.lab.Disk(id)
+		t.files, _ = act.ListFiles(b.lab.Sim, id, b.lab.Len()-1)
 		b.do("restart %d", id)
 		t.restarted = b.view().Node(id)
 		t.crashedAgain = t.after.CrashAt.InStart()
@@ -102,7 +103,7 @@ const lostCommitOfSnapshot = "the commit index %d (%s stays on disk, but raft wi
 
 // realFiles reads the files that a node had in the step of the moment. It asks no view.
 func (m *moment) realFiles(id view.NodeID) *disk.Listing {
-	taken, err := m.lab.TakeDiskAt(id, m.at)
+	taken, err := act.TakeFiles(m.lab.Sim, id, m.at)
 	if err != nil {
 		panic(err)
 	}

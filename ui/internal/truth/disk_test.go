@@ -8,6 +8,7 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/act"
 	"raftviz/cluster/disk"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -67,7 +68,7 @@ func (s *statement) stoppedFiles() *disk.Listing {
 		}
 		b := remember(s.moment, "stops", s.replay)
 		b.do("stop %d", s.id)
-		files, _ := b.lab.Disk(s.id)
+		files, _ := act.ListFiles(b.lab.Sim, s.id, b.lab.Len()-1)
 		return files
 	})
 }

@@ -8,6 +8,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/act"
 	"raftviz/cluster/disk"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -191,7 +192,7 @@ func (s *sighting) signOfStage(stage view.Stage) string {
 func (s *sighting) message() *view.Message {
 	return remember(s.moment, "messages", func() map[int]*view.Message {
 		all := map[int]*view.Message{}
-		s.lab.Walk(0, func(step int, events []view.Event) bool {
+		s.lab.Kept().Walk(0, func(step int, events []view.Event) bool {
 			for _, m := range s.step(step).Messages {
 				all[m.ID] = m.Message
 			}
@@ -273,7 +274,7 @@ func tableFigures() []figure {
 func fileFigures() []figure {
 	record := func(s *sighting) *disk.Record {
 		return &remember(s.moment, fmt.Sprint("files ", s.n.ID), func() *disk.Listing {
-			files, _ := s.still().Lab().Disk(s.n.ID)
+			files, _ := act.ListFiles(s.still().Lab().Sim, s.n.ID, s.still().Lab().Len()-1)
 			return files
 		}).Records[s.item.Number-1]
 	}

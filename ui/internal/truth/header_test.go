@@ -135,7 +135,7 @@ func headerSafetyChecks() checks {
 		"✗ %d violated": fact(func(s *statement) bool { return violatedProperties(s) == s.int(0) }),
 		"! breach":      fact(breached),
 		"! breach of %v": fact(func(s *statement) bool {
-			return breached(s) && slices.ContainsFunc(s.lab.Breaches(s.at), func(b *view.Breach) bool { return b.Obligation == s.args[0] })
+			return breached(s) && slices.ContainsFunc(s.lab.History.Breaches(s.at), func(b *view.Breach) bool { return b.Obligation == s.args[0] })
 		}),
 	}.and(onlyOfPrograms(headerProgramChecks()))
 }

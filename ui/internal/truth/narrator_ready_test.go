@@ -7,6 +7,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/act"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/internal/caption/story"
@@ -15,11 +16,11 @@ import (
 // This file checks the captions of Readies, and what "next" says if it finds none.
 
 func init() {
-	speakers = append(speakers, &speaker{name: "idle", source: []string{"cluster/readies_next.go"}, steps: 60, speak: sayIdle, checks: idleChecks()})
+	speakers = append(speakers, &speaker{name: "idle", source: []string{"cluster/act/idle.go"}, steps: 60, speak: sayIdle, checks: idleChecks()})
 }
 
 func sayIdle(m *moment) {
-	text, _ := m.lab.Idle(m.at)
+	text, _ := act.Idle(m.lab.Sim, m.at)
 	m.listen(topic{asked: "next"}, func() { say.English(text) })
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/act"
 	"raftviz/cluster/disk"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -289,7 +290,7 @@ func (s *statement) survivesAsRecord() bool {
 			return b
 		})
 	}
-	files, err := b.lab.Disk(s.id)
+	files, err := act.ListFiles(b.lab.Sim, s.id, b.lab.Len()-1)
 	return err == nil && uint64(count(files.Records, func(r disk.Record) bool { return r.Where != disk.NeverWritten })) >= s.index
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/act"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
 	"raftviz/kv"
@@ -32,7 +33,7 @@ func speakOfStores(m *moment) {
 		if i > 0 {
 			f.Checks, f.Verdict = m.at%2 == 0, nil
 			if step := m.at / 2; m.at%3 > 0 {
-				f.Verdict = &frame.Verdict{Step: step, Operations: m.lab.Operations(step), Violations: m.lab.Linearizable(step)}
+				f.Verdict = &frame.Verdict{Step: step, Operations: act.Operations(m.lab.Sim, step), Violations: act.CheckLinearizable(m.lab.Sim, step)}
 			}
 		}
 		m.drawPane(topic{asked: "stores"}, f, 120, 8, store.Draw)

@@ -9,6 +9,7 @@ import (
 
 	"go.etcd.io/etcd/server/v3/wal"
 
+	"raftviz/cluster/act"
 	"raftviz/cluster/disk"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
@@ -60,7 +61,7 @@ func TestTheFilesOfEachStepAreThoseThatTheNodeHadThen(t *testing.T) {
 func compareFiles(t *testing.T, long *run, short *session.Session, id view.NodeID) {
 	f := &frame.Frame{Selected: id, At: short.Lab().Len() - 1}
 	frametest.ReadFiles(f, long.lab)
-	want, err := short.Lab().Disk(id)
+	want, err := act.ListFiles(short.Lab().Sim, id, short.Lab().Len()-1)
 	if err != nil || !reflect.DeepEqual(f.Disk.Listing, want) {
 		t.Fatalf("%s, step %d: the files of %v are\n%+v (%v), want\n%+v (%v)", long.name, f.At, id, f.Disk.Listing, f.Disk.Err, want, err)
 	}

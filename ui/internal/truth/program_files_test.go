@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftviz/cluster/act"
 	"raftviz/cluster/disk"
 	"raftviz/cluster/view"
 )
@@ -83,7 +84,7 @@ func headerProgramChecks() checks {
 			if eventIn([]*view.Step{step}, id, view.Started) == nil {
 				return false
 			}
-			files, _ := s.lab.DiskAt(id, step.Step)
+			files, _ := act.ListFiles(s.lab.Sim, id, step.Step)
 			return slices.ContainsFunc(files.Snapshots, func(f disk.SnapshotFile) bool { return f.Index > step.View.Node(id).Log.Compacted })
 		})
 	}
@@ -119,7 +120,7 @@ func staysLostAfter204(s *statement) bool {
 	}
 	b.do("run 30")
 	return answer != nil && every(b.view().Nodes, func(n *view.Node) bool {
-		e := b.lab.Processes().EntryOf(r, n.Log)
+		e := b.lab.Processes().Debuggee.EntryOf(r, n.Log)
 		return e == nil || e.Index > n.Commit
 	})
 }

@@ -8,6 +8,7 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/act"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -80,10 +81,10 @@ func savesWAL(synced bool, because func(s *statement, r *lastReady, after *view.
 // beginsSegment reports whether the subject's WAL has one more segment when its Ready is done.
 func (s *statement) beginsSegment() bool {
 	b := s.replay()
-	before, _ := b.lab.Disk(s.id)
+	before, _ := act.ListFiles(b.lab.Sim, s.id, b.lab.Len()-1)
 	b.until(int(s.subject().StalledTicks), func(v *view.View) bool { return v.Node(s.id).StalledTicks == 0 })
 	b.do("ready %d", s.id)
-	after, _ := b.lab.Disk(s.id)
+	after, _ := act.ListFiles(b.lab.Sim, s.id, b.lab.Len()-1)
 	return len(after.Segments) == len(before.Segments)+1
 }
 

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"raftviz/cluster"
+	"raftviz/cluster/act"
 	"raftviz/cluster/command"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
@@ -160,7 +161,7 @@ func (m *moment) frame(page frame.Page, selected view.NodeID) *frame.Frame {
 	frametest.Select(f, selected)
 	if page == frame.DiskPage {
 		f.Disk = &frame.Disk{Node: selected, Step: m.at}
-		f.Disk.Listing, f.Disk.Err = m.still().Lab().Disk(selected)
+		f.Disk.Listing, f.Disk.Err = act.ListFiles(m.still().Lab().Sim, selected, m.still().Lab().Len()-1)
 	}
 	return f
 }
@@ -234,7 +235,7 @@ func isViolation(err error) bool { return errors.As(err, new(*cluster.Violated))
 func (b *branch) until(ticks int, holds func(v *view.View) bool) bool {
 	b.lab.Watch(b.checkSettles)
 	for end := b.view().Tick + ticks; ; {
-		err := b.lab.Until(func(v *view.View) (bool, error) { return holds(v), nil }, end-b.view().Tick)
+		err := act.Until(b.lab.Sim, func(v *view.View) (bool, error) { return holds(v), nil }, end-b.view().Tick)
 		if !isViolation(err) {
 			return err == nil || holds(b.view())
 		}
@@ -243,7 +244,7 @@ func (b *branch) until(ticks int, holds func(v *view.View) bool) bool {
 
 // happened returns the first matching event of the branch's own steps, nil for none.
 func (b *branch) happened(matches func(e *view.Event) bool) (found *view.Event) {
-	b.lab.Walk(b.from+1, func(_ int, events []view.Event) bool {
+	b.lab.Kept().Walk(b.from+1, func(_ int, events []view.Event) bool {
 		if i := slices.IndexFunc(events, func(e view.Event) bool { return matches(&e) }); i >= 0 {
 			found = &events[i]
 		}

@@ -14,19 +14,19 @@ import (
 
 // exempt has the packages whose texts no speaker lists, by the reason. A final "/..." includes the packages below.
 var exempt = map[string][]string{
-	"real etcd is the judge: see docs/open-reference.md": {"internal/open/...", "cluster/repair"},
+	"real etcd is the judge: see docs/open-reference.md": {"internal/open/...", "cluster/repair", "cluster/fromcopies"},
 	"generated loops and programs are the judge": {
-		"internal/debug/...", "cluster/userloop/...", "cluster/debuggee", "cluster/debuggee/linelog", "cluster/internal/agreement", "cluster/internal/linetext", "cluster/explore/programsearch",
+		"internal/debug/...", "cluster/userloop/...", "cluster/processes", "cluster/debuggee", "cluster/debuggee/linelog", "cluster/internal/agreement", "cluster/internal/linetext", "cluster/explore/programsearch",
 		"cluster/explain/harmstory", "ui/internal/code/differences", "ui/internal/views/walkpane",
 	},
 	"the texts report the verdict of a check or a search, which has its own tests": {
 		"cluster/safety", "cluster/internal/contract", "cluster/internal/proof", "cluster/internal/givenlogs", "cluster/explore",
 		"cluster/internal/stoppoint", "cluster/explore/internal/engine", "cluster/script", "cluster/grade/...", "cluster/explain/seeds",
 	},
-	"the texts are about live clusters":           {"internal/live", "internal/live/watch", "cluster/explain/flood"},
+	"the texts are about live clusters":           {"cluster/realtime", "internal/live", "internal/live/watch", "cluster/explain/flood"},
 	"the texts explain raft, and not one cluster": {"cluster/record", "cluster/rule", "ui/internal/glossary", "ui/internal/pane/signs", "ui/internal/code/raftexample"},
 	"the texts are about commands, settings and files": {
-		"cmd/...", "cluster/condition", "cluster/disk", "cluster/setting", "cluster/breakpoint", "cluster/internal/pin", "cluster/userfile", "cluster/internal/steplog",
+		"cmd/...", "cluster", "cluster/condition", "cluster/disk", "cluster/setting", "cluster/breakpoint", "cluster/internal/pin", "cluster/userfile", "cluster/internal/steplog",
 		"internal/draft", "internal/loopcheck", "internal/gradebook/...", "ui/config", "ui/internal/filter", "ui/screen/cmdrunner", "ui/internal/dialog", "ui/internal/link", "ui/screen/rescued", "ui/pictures",
 	},
 	"the texts are about lessons and classes": {

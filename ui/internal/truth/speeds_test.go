@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftviz/cluster"
+	"raftviz/cluster/act"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -13,7 +13,7 @@ import (
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "speeds", source: []string{"cluster/view/speed.go", "cluster/fault_clocks.go"}, steps: 1, speak: saySpeeds,
+		name: "speeds", source: []string{"cluster/view/speed.go", "cluster/sim/host_ticks.go"}, steps: 1, speak: saySpeeds,
 		checks: checks{
 			"the clock of %v is stopped":                      fact(func(s *statement) bool { return s.clockOf(s.nodeID(0)) == 0 }),
 			"the clock of %v runs at %d%% of the usual speed": fact(func(s *statement) bool { return s.clockOf(s.nodeID(0)) == s.int(1) }),
@@ -25,7 +25,7 @@ func init() {
 			"the append thread of %v waits for its slow disk, for %d more ticks": prediction(waitsForDisk),
 			"its clock had not reached the next tick":                            fact(func(s *statement) bool { return s.clockOf(s.step(s.at).Node) < 100 }),
 			"its Ready loop was waiting for the disk": fact(func(s *statement) bool {
-				return slices.Contains(cluster.WritingStages(), s.v.Node(s.step(s.at).Node).Stage)
+				return slices.Contains(act.WritingStages(), s.v.Node(s.step(s.at).Node).Stage)
 			}),
 		}.and(wording(`%s: this needs raftviz's own nodes in virtual time; "stall" also works here`, "%s: %d is out of range; 0-%d is allowed")),
 	})

@@ -59,7 +59,7 @@ func askSummary(m *moment) {
 
 // eventsOf returns the events of a kind in all steps of the branch on which the speaker was asked.
 func (s *statement) eventsOf(kind view.EventKind) (all []view.Event) {
-	s.more.(*branch).lab.Walk(0, func(_ int, events []view.Event) bool {
+	s.more.(*branch).lab.Kept().Walk(0, func(_ int, events []view.Event) bool {
 		all = append(all, slices.DeleteFunc(slices.Clone(events), func(e view.Event) bool { return e.Kind != kind })...)
 		return true
 	})
@@ -81,7 +81,7 @@ func (s *statement) violationOfRow() *view.Violation {
 
 // unreportedLoss returns the violation of durability that is in no step. It panics unless a node has lost a committed entry then.
 func (s *statement) unreportedLoss() *view.Violation {
-	v := s.more.(*branch).lab.LostCommit(s.at)
+	v := s.more.(*branch).lab.Sim.Log.Safety.LostCommit(s.at)
 	if v == nil {
 		return nil
 	}

@@ -29,7 +29,7 @@ func speakRaftEvents(m *moment) {
 		view.Refused, view.Abandoned, view.Ignored, view.TransferAborted, view.ConfigUnapplied, view.LeaderNotVoter,
 		view.ReadPostponed, view.ReadIndexed, view.ReadConfirmed,
 	}
-	m.lab.Walk(0, func(step int, events []view.Event) bool {
+	m.lab.Kept().Walk(0, func(step int, events []view.Event) bool {
 		logs := slices.ContainsFunc(events, func(e view.Event) bool { return e.Kind == view.Raft })
 		for _, e := range events {
 			if slices.Contains(kinds, e.Kind) || e.Kind == view.Delivered && logs {

@@ -35,13 +35,13 @@ func speakTrace(m *moment) {
 		return len(requests) == tracedRequests
 	})
 	for _, r := range requests {
-		story, err := m.lab.Trace(r.Key, r.ID, m.at)
+		story, err := trace.Of(m.lab.History, r.Key, r.ID, m.at)
 		if err != nil {
 			panic(err)
 		}
 		m.listenToStory(fmt.Sprintf("%s %d", r.Key, r.ID), r.Node, story)
 	}
-	if story, err := m.lab.Trace("change", 0, m.at); err == nil {
+	if story, err := trace.Of(m.lab.History, "change", 0, m.at); err == nil {
 		m.listenToStory("change", m.step(story.Moments[0].Step).Node, story)
 	}
 }

@@ -146,7 +146,7 @@ func neverCommits(s *statement) bool {
 	committed := func(v *view.View) bool {
 		return slices.ContainsFunc(v.Nodes, func(n *view.Node) bool { return n.Commit >= s.index && n.Log.Term(s.index) == term })
 	}
-	s.void = len(b.view().Violations) > 0 && len(b.lab.Breaches(b.view().Step)) > 0
+	s.void = len(b.view().Violations) > 0 && len(b.lab.History.Breaches(b.view().Step)) > 0
 	return !s.committedIn(s.subject(), s.index) && !heldOn(b, committed)
 }
 

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftviz/cluster/explain/trace"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -46,7 +47,7 @@ func (m *moment) askAboutLast(question string, kind view.RequestKind) {
 		return
 	}
 	r := e.Subject.(*view.Request)
-	story, err := m.lab.Trace(r.Key, r.ID, m.at)
+	story, err := trace.Of(m.lab.History, r.Key, r.ID, m.at)
 	if err != nil {
 		panic(err)
 	}

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
@@ -72,7 +73,7 @@ func TestADeletedBranchCountsWhileTheScreenKeepsIt(t *testing.T) {
 func TestALookAtThePresentersClusterCountsNothing(t *testing.T) {
 	e := guestEngine(t, heapguard.New(), "run 3")
 	defer e.driver.Close()
-	e.Use(session.Reading(e.Last().Lab.Reader(), session.Limits{}))
+	e.Use(session.Reading(cluster.NewReader(e.Last().Lab), session.Limits{}))
 	if bytes := e.share.Measure(time.Time{}).Bytes; bytes != 0 {
 		t.Errorf("%d bytes count", bytes)
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"raftviz/cluster"
+	"raftviz/cluster/act"
 	"raftviz/cluster/disk"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -176,7 +177,7 @@ func findFiles(e *cmdrunner.Engine, lab *cluster.Lab, id view.NodeID, at int) (f
 	var taken *disk.Taken
 	e.WithLab(lab, func() {
 		f = finding{lab: lab, disk: &frame.Disk{Node: id, Step: min(at, lab.Len()-1)}}
-		taken, f.disk.Err = lab.TakeDiskAt(id, at)
+		taken, f.disk.Err = act.TakeFiles(lab.Sim, id, at)
 	})
 	if taken != nil {
 		f.disk.Listing, f.disk.Err = taken.List()
@@ -188,7 +189,7 @@ func findFiles(e *cmdrunner.Engine, lab *cluster.Lab, id view.NodeID, at int) (f
 // busy or has another lab.
 func findVerdict(e *cmdrunner.Engine, lab *cluster.Lab, at int) (f finding) {
 	e.WithLab(lab, func() {
-		f = finding{lab: lab, verdict: &frame.Verdict{Step: at, Operations: lab.Operations(at), Violations: lab.Linearizable(at), Unjudged: lab.Unjudged(at)}}
+		f = finding{lab: lab, verdict: &frame.Verdict{Step: at, Operations: act.Operations(lab.Sim, at), Violations: act.CheckLinearizable(lab.Sim, at), Unjudged: act.Unjudged(lab.Sim, at)}}
 	})
 	return f
 }

@@ -67,7 +67,7 @@ func (v *Viewer) RunsExample() bool { return v.RunsProgram() && v.trace.lab.Prog
 
 // RecordsLines reports whether the nodes are processes that record their lines.
 func (v *Viewer) RecordsLines() bool {
-	return v.RunsProgram() && v.trace.lab.Lines(0) != nil
+	return v.RunsProgram() && v.trace.lab.Processes().Lines(0) != nil
 }
 
 // ClusterRuns reports whether a live cluster makes steps by itself.

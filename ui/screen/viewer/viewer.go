@@ -5,6 +5,7 @@
 package viewer
 
 import (
+	"raftviz/cluster/explain/readycause"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/caption/subject"
 	"raftviz/ui/internal/pane/memo"
@@ -114,13 +115,13 @@ func (v *Viewer) Content() *frame.Frame {
 		f.Timers = v.tickOfStep
 	}
 	if v.trace.lab != nil {
-		f.Breaches = v.trace.lab.Breaches(v.at)
-		f.Causes, f.Stack = v.trace.lab.Causes(v.at), v.shownStack()
+		f.Breaches = v.trace.lab.History.Breaches(v.at)
+		f.Causes, f.Stack = readycause.At(v.trace.lab.Kept(), v.at), v.shownStack()
 		f.ExactReadies = v.trace.lab.ExactReadies()
 	}
 	v.showExact(f)
 	if v.RecordsLines() {
-		f.Lines, f.Hanging = v.trace.lab.Lines, v.trace.lab.HangingRequests
+		f.Lines, f.Hanging = v.trace.lab.Processes().Lines, v.trace.lab.Processes().HangingRequests
 	}
 	f.ShowsCode = v.showsCode || f.Stack != nil
 	if v.zoom || f.Stack != nil && v.stack.zooms && f.Focus == frame.SourcePane {

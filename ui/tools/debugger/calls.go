@@ -90,7 +90,7 @@ func (me callsMenu) Show(m *screen.Model, f *frame.Frame) {
 func (d *Tool) openFunctions(m *screen.Model, from *linewalk.Place) {
 	var items []screen.Item
 	file := ""
-	for _, head := range m.Viewer.Lab().Lines(from.Node).Functions {
+	for _, head := range m.Viewer.Lab().Processes().Lines(from.Node).Functions {
 		if head.File != file {
 			file = head.File
 			items = append(items, screen.Item{Does: filepath.Base(file), IsHeading: true})

@@ -66,7 +66,7 @@ func (d *Tool) crashBefore(m *screen.Model, id view.NodeID, at *linelog.Line, fu
 	lab, origin := m.Viewer.Lab(), crashOrigin{d.walk, d.tour}
 	origin.walk.line = at
 	place := linelog.ShortPlace(lab.Program().Lines, at.Site)
-	line := fmt.Sprintf("crash %d at %s count %d step %d", id, command.Quote(place.String()), lab.Lines(id).CountInStep(at), at.Step)
+	line := fmt.Sprintf("crash %d at %s count %d step %d", id, command.Quote(place.String()), lab.Processes().Lines(id).CountInStep(at), at.Step)
 	m.Begin(line, func(out screen.Outcome) {
 		forked, hasForked := out.Output.(session.Forked)
 		if m.Report(out, 0); !hasForked {

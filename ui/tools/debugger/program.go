@@ -112,7 +112,7 @@ func (p *programMode) warnOfDirectRequest(m *screen.Model) {
 	if m.Busy() || !m.Viewer.RunsProgram() {
 		return
 	}
-	direct := m.Viewer.Lab().Processes().DirectRequest.Load()
+	direct := m.Viewer.Lab().Processes().Debuggee.DirectRequest.Load()
 	if direct != nil && !slices.Contains(p.warnings, m.F("Warning: %s.", direct)) {
 		p.warnings = append(p.warnings, m.F("Warning: %s.", direct))
 		m.Pause()
@@ -225,7 +225,7 @@ func troubleSince(m *screen.Model, first int) (id view.NodeID, text string) {
 			return n.ID, m.F("%v stopped: %s", n.ID, n.FailureText())
 		}
 	}
-	for _, b := range m.Viewer.Lab().Breaches(m.Viewer.At()) {
+	for _, b := range m.Viewer.Lab().History.Breaches(m.Viewer.At()) {
 		if b.Step >= first {
 			return b.Node, m.Say(b)
 		}

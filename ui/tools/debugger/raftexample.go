@@ -75,7 +75,7 @@ func (d *Tool) startExample(m *screen.Model) {
 // replace the name.
 func titleOfExample(m *screen.Model, name string) string {
 	const widthForBoth = 130
-	t := m.Viewer.Lab().Processes().Thresholds
+	t := m.Viewer.Lab().Processes().Debuggee.Thresholds
 	switch values := fmt.Sprintf("snapshot=%d catchup=%d", t.Snapshot, t.CatchUp); {
 	case !t.AreSet():
 		return name
@@ -88,7 +88,7 @@ func titleOfExample(m *screen.Model, name string) string {
 
 // entriesToFill returns the number of new entries after which raftexample has taken a snapshot, and has compacted all older ones.
 func entriesToFill(m *screen.Model) int {
-	if t := m.Viewer.Lab().Processes().Thresholds; t.AreSet() {
+	if t := m.Viewer.Lab().Processes().Debuggee.Thresholds; t.AreSet() {
 		return int(max(t.Snapshot, t.CatchUp)) + 1
 	}
 	return m.Viewer.Lab().Program().Example.SnapshotEntries

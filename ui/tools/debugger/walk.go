@@ -53,7 +53,7 @@ func (w *lineWalk) placeIn(m *screen.Model) *linewalk.Place {
 
 // logOf returns the lines of a node in the steps that the screen has.
 func logOf(m *screen.Model, id view.NodeID) linewalk.Log {
-	all := m.Viewer.Lab().Lines(id)
+	all := m.Viewer.Lab().Processes().Lines(id)
 	log := linewalk.Log{Node: id, Lines: all.Lines, After: all.After}
 	log.Lines = log.Lines[log.First(m.Viewer.Oldest()):log.First(m.Viewer.Len())]
 	return log
@@ -320,7 +320,7 @@ func (d *Tool) otherEnd(m *screen.Model) *linelog.Line {
 	if p == nil {
 		return nil
 	}
-	switch sender, send := p.Transfer(m.Viewer.Lab().Lines(p.Node).Send); {
+	switch sender, send := p.Transfer(m.Viewer.Lab().Processes().Lines(p.Node).Send); {
 	case send == nil:
 		return nil
 	case send.Receiver == p.Line():
@@ -337,7 +337,7 @@ func (d *Tool) followSend(m *screen.Model) {
 		d.beginWalk(m)
 		return
 	}
-	log := m.Viewer.Lab().Lines(p.Node)
+	log := m.Viewer.Lab().Processes().Lines(p.Node)
 	rest := p.Lines[p.Index:p.First(m.Viewer.At()+1)]
 	switch i := slices.IndexFunc(rest, func(l *linelog.Line) bool { return log.Send(l) != nil }); {
 	case d.otherEnd(m) != nil:

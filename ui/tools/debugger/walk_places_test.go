@@ -103,7 +103,7 @@ func peerHandler() http.Handler {
 	return mux
 }`).open(t)
 	for _, isFirst := range []bool{true, false} {
-		answer, err := http.Get(s.M.Viewer.Lab().Processes().URL(1) + "/ping")
+		answer, err := http.Get(s.M.Viewer.Lab().Processes().Debuggee.URL(1) + "/ping")
 		succeed(t, err)
 		succeed(t, answer.Body.Close())
 		s.Press(")")

@@ -267,10 +267,10 @@ func offerWatches(m *screen.Model, firstKey int) []screen.Item {
 
 // variablesAtRest returns a copy of the selected node's variables after the shown step.
 func variablesAtRest(m *screen.Model) []linelog.Variable {
-	if !m.Viewer.RecordsLines() || m.Viewer.Lab().Lines(m.Viewer.Selected()).After(m.Viewer.At()) == nil {
+	if !m.Viewer.RecordsLines() || m.Viewer.Lab().Processes().Lines(m.Viewer.Selected()).After(m.Viewer.At()) == nil {
 		return nil
 	}
-	return slices.Clone(m.Viewer.Lab().Lines(m.Viewer.Selected()).Variables(m.Viewer.At()))
+	return slices.Clone(m.Viewer.Lab().Processes().Lines(m.Viewer.Selected()).Variables(m.Viewer.At()))
 }
 
 // variableWatchItems returns a heading and an item for each variable that can be watched, nil if none can.

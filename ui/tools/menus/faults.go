@@ -7,7 +7,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster"
+	"raftviz/cluster/act"
 	"raftviz/cluster/explain/why"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -36,7 +36,7 @@ func groupedFaultsOf(m *screen.Model, id view.NodeID) []screen.Item {
 	ofMessage.Act = func(m *screen.Model) { messagesMenu(m).Act(m) }
 	n, l := m.Viewer.View().Node(id), m.Viewer.View().Links
 	peers, cut := linkEndings(m.Viewer.View(), id)
-	stages, writing := crashStages(m.Viewer.State().Settings), say.Each(cluster.WritingStages(), view.Stage.String)
+	stages, writing := crashStages(m.Viewer.State().Settings), say.Each(act.WritingStages(), view.Stage.String)
 	word, stalled := m.Viewer.View().Word(id), offer.Node(m.Viewer.View(), id)
 	up, down := screen.Unless(n == nil || !n.Up && !n.Starting(), m.T("it is up")), screen.Unless(n != nil && n.Up, m.T("it is down"))
 	if n != nil && n.Remote {

@@ -91,7 +91,7 @@ func ActionsFor(m *screen.Model, c command.Command) []keyaction.ID {
 		return []keyaction.ID{keyaction.Members}
 	case b != nil && strings.HasSuffix(b.Line, screen.MessageTarget):
 		return []keyaction.ID{b.ID, keyaction.NextPane}
-	case b != nil && (strings.HasSuffix(b.Line, screen.NodeTarget) || b.ID == keyaction.Get):
+	case b != nil && (b.ActsOnNode() || b.ID == keyaction.Get):
 		return []keyaction.ID{b.ID, keyaction.NextNode}
 	case b != nil:
 		return []keyaction.ID{b.ID}

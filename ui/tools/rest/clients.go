@@ -21,6 +21,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/endpoint"
+	"raftviz/cluster/realtime"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -287,7 +288,7 @@ func (m *labMember) run(ctx context.Context, name string, args command.Args) (cm
 	case refused == nil:
 		return out, nil
 	case refused.ReplacedChange():
-		return out, cluster.ErrPending
+		return out, realtime.ErrPending
 	}
 	return out, errors.New(refused.Reason.String())
 }
@@ -314,7 +315,7 @@ func (m *labMember) await(ctx context.Context, out cmdrunner.Outcome, id uint64,
 // request with the answer, an error if there will be no answer, or nil and nil if it is still
 // open.
 func findAnswer(lab *cluster.Lab, from int, id uint64) (answer *view.Request, err error) {
-	lab.Walk(from, func(_ int, events []view.Event) bool {
+	lab.Kept().Walk(from, func(_ int, events []view.Event) bool {
 		for _, e := range events {
 			r, ok := e.Subject.(*view.Request)
 			switch {

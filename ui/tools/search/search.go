@@ -8,6 +8,8 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"raftviz/cluster/explore"
+	"raftviz/cluster/explore/can"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -34,7 +36,7 @@ func (Tool) Takes(m *screen.Model, in screen.Input) bool {
 // Reported adds to the dialog of "can", "rerun" or "seeds" the charts, or the key that shows the run.
 func (Tool) Reported(m *screen.Model, out screen.Outcome, p *screen.Pager) {
 	switch output := out.Output.(type) {
-	case *session.Way:
+	case *can.Way:
 		m.Pause() // the script begins at the shown step
 		m.Overlay = &wayPager{p, output}
 	case *session.Rerun:
@@ -53,7 +55,7 @@ func askWhatBreaks(m *screen.Model) {
 	}
 	from := screen.PlaceOfQuestion(m)
 	m.Begin(screen.WhatBreaksLine, func(out screen.Outcome) {
-		answer, _ := out.Output.(session.Explored)
+		answer, _ := out.Output.(explore.Explored)
 		switch {
 		case out.Err != nil:
 			m.Fail(out, 0)
@@ -70,7 +72,7 @@ func askWhatBreaks(m *screen.Model) {
 }
 
 // breachText tells a breach without a harm.
-func breachText(m *screen.Model, answer session.Explored) string {
+func breachText(m *screen.Model, answer explore.Explored) string {
 	text := m.F("No harm was found in %d runs, but %s.", answer.Runs, answer.Breach)
 	if answer.Mistake.Early == view.Advance {
 		return m.F("%s After node.Advance, raft runs beside the other calls. The lab cannot make a race within a call.", text)
@@ -89,7 +91,7 @@ func showAnswer(m *screen.Model, text string) {
 // wayPager shows the script that the command "can" has found. The key that plays a cluster plays the script.
 type wayPager struct {
 	*screen.Pager
-	way *session.Way
+	way *can.Way
 }
 
 func (p *wayPager) Press(m *screen.Model, k tea.KeyMsg) {

@@ -76,7 +76,7 @@ func (t *Attempt[F]) Perform(a Action) {
 	}
 	a.Node = t.Lab.Step(begin).Node
 	t.Done = append(t.Done, DoneAction{a, begin, t.Steps()})
-	for _, m := range t.Lab.InFlight() {
+	for _, m := range t.Lab.View().Messages {
 		if _, known := t.senders[m.ID]; !known {
 			t.senders[m.ID] = a.ID
 		}
@@ -123,7 +123,7 @@ func (t *Attempt[F]) work(a Action) {
 // number of the message only if its link and type are not enough.
 func (t *Attempt[F]) carry(a *Action) {
 	var alike []*view.Message
-	for _, m := range t.Lab.InFlight() {
+	for _, m := range t.Lab.View().Messages {
 		if m.From == a.Message.From && m.To == a.Message.To && m.Type == a.Message.Type {
 			alike = append(alike, m.Message)
 		}

@@ -15,6 +15,7 @@ import (
 	"strings"
 
 	"raftviz/cluster"
+	"raftviz/cluster/fromcopies"
 	"raftviz/cluster/repair"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
@@ -72,7 +73,7 @@ func (r *recording) rehearse(dir string) *prediction {
 			p.Unusable = append(p.Unusable, r.Hosts[m.ID.String()])
 		}
 	}
-	s := session.Copied(must(copies.Start(e, 1, state)), func(name string) (*cluster.Copy, error) {
+	s := session.Copied(must(copies.Start(e, 1, state)), func(name string) (*fromcopies.Copy, error) {
 		return copies.Read(filepath.Join(dir, filepath.Base(name)), datadir.Options{Values: true})
 	})
 	defer s.Close()

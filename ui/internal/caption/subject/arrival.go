@@ -1,6 +1,7 @@
 package subject
 
 import (
+	"raftviz/cluster/act"
 	"raftviz/cluster/command"
 	"raftviz/cluster/view"
 )
@@ -28,7 +29,7 @@ func (s Steps) EndedIdle(a Arrival) bool {
 	if !a.Line.GoesByReady() {
 		return false
 	}
-	_, idle := s.Lab.Idle(s.ownStep().Step)
+	_, idle := act.Idle(s.Lab.Sim, s.ownStep().Step)
 	return idle || a.StoodStill
 }
 

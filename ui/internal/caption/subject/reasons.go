@@ -22,7 +22,7 @@ func (t teller) causes() readycause.Finder {
 	if !t.Narrates || in.Plays || in.Lab == nil {
 		return readycause.Finder{}
 	}
-	return in.Lab.Causes(in.At)
+	return readycause.At(in.Lab.Kept(), in.At)
 }
 
 // withReasons adds the reasons of the tick, of the Ready, of the shown step, or of the steps that the last command has run.
@@ -112,7 +112,7 @@ func (s Subject) ReasonOfStop() *say.Text {
 	if !isInReady || s.in.Lab == nil {
 		return nil
 	}
-	for _, r := range s.in.Lab.Causes(s.in.At).ReasonsOfReady(s.Ready[0].Step) {
+	for _, r := range readycause.At(s.in.Lab.Kept(), s.in.At).ReasonsOfReady(s.Ready[0].Step) {
 		if r.ExplainsMessage {
 			return r.Text
 		}

@@ -17,6 +17,7 @@ import (
 	"slices"
 
 	"raftviz/cluster"
+	"raftviz/cluster/explain/readycause"
 	"raftviz/cluster/history"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -102,7 +103,7 @@ func (s Situation) showsNoReady(id view.NodeID) bool {
 	isAlone := step.Command != s.Kept.Step(step.Step-1).Command && !wasPlayed
 	isRefused := slices.ContainsFunc(step.Events, func(e view.Event) bool { return e.Kind.GivesReason() })
 	isLookedAt := !s.InLesson && (!s.Skimmed || isRefused) // the text of a lesson can be about the last Ready of a longer run
-	return (isAlone || isLookedAt) && s.Lab.Causes(s.At).EndsWithoutReady(id)
+	return (isAlone || isLookedAt) && readycause.At(s.Lab.Kept(), s.At).EndsWithoutReady(id)
 }
 
 // Node returns the node of the subject: the framed one, or the one that acts while the cluster plays. The files of a

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"raftviz/cluster"
+	"raftviz/cluster/explore"
 	"raftviz/cluster/explore/programsearch"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
@@ -79,7 +80,7 @@ func TestAnEditedLoopDoesTheSameHarmInTheSmallNode(t *testing.T) {
 			lab := session.New("")
 			defer lab.Close()
 			do(t, lab, "cluster", "settle", "loop all "+loop.String())
-			answer := must(lab.Do(question)).(session.Explored)
+			answer := must(lab.Do(question)).(explore.Explored)
 			if answer.Harm != nil {
 				counts["harm"]++
 				t.Log(say.English(say.Join(answer.Story.Sentences, " ")))

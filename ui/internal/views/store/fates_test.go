@@ -106,7 +106,7 @@ func agreedFates(t *testing.T, s *session.Session, first int) (fates []trace.Fat
 		store.DrawOperations(f, pane.Canvas())
 		rows := pane.Render(grid.Plain())
 		for _, o := range puts {
-			story, err := s.Lab().Trace(o.Key, o.ID, f.At)
+			story, err := trace.Of(s.Lab().History, o.Key, o.ID, f.At)
 			if err != nil {
 				t.Fatal(err)
 			}
