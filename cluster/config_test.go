@@ -44,7 +44,7 @@ func TestSettingsReachEveryFieldOfRaftsConfig(t *testing.T) {
 
 // raftFields returns the names of all fields in raft's configuration for a node, and of those that are not zero.
 func raftFields(l *Lab) (all, set []string) {
-	c := l.Sim.Starter.Config(1)
+	c := l.Sim.Starter.Config(1, nil)
 	for _, config := range []any{c.Raft, c.Newer} {
 		for field, value := range reflect.ValueOf(config).Fields() {
 			all = append(all, field.Name)

@@ -14,7 +14,7 @@ import (
 // set, its machine loses power, and all data without an fsync is lost too.
 func Crash(c *sim.Cluster, id view.NodeID, power bool) error {
 	if why := rulesOf(c).StaysDown(id); why != nil {
-		return needless(c, id, why)
+		return refuse(c, view.KindControl, id, why)
 	}
 	m, err := withProcess(c, "crash", id)
 	if err != nil {
@@ -76,20 +76,13 @@ func FailDisk(c *sim.Cluster, id view.NodeID, at view.Stage) error {
 // Stop ends the process of node id in the orderly way: it closes the files first, so no data is lost.
 func Stop(c *sim.Cluster, id view.NodeID) error {
 	if why := rulesOf(c).StaysDown(id); why != nil {
-		return needless(c, id, why)
+		return refuse(c, view.KindControl, id, why)
 	}
 	m, err := withProcess(c, "stop", id)
 	if err != nil {
 		return err
 	}
 	return c.Host.Stop(m, view.StoppedByUser)
-}
-
-// needless answers a command that stops a member that could not start, or starts one that could. It is no mistake,
-// because a script cannot know which members start from their files.
-func needless(c *sim.Cluster, id view.NodeID, why *say.Text) error {
-	c.Log.Emit(view.Event{Kind: view.Refused, Node: id, Reason: why})
-	return c.Log.Record(view.Step{Kind: view.KindControl, Node: id})
 }
 
 // Wipe removes all files of node id, which must be down. After a restart the node has lost its log

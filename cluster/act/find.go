@@ -133,6 +133,12 @@ func canRun(c *sim.Cluster, command string) error {
 	return nil
 }
 
+// refuse records a step in which node id does not do what it is asked for.
+func refuse(c *sim.Cluster, kind view.Kind, id view.NodeID, why *say.Text) error {
+	c.Log.Emit(view.Event{Kind: view.Refused, Node: id, Reason: why})
+	return c.Log.Record(view.Step{Kind: kind, Node: id})
+}
+
 // checkPaused returns an error if the cluster is live and not paused.
 func checkPaused(c *sim.Cluster, command string) error {
 	if c.Mode.RunsByItself() {

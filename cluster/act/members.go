@@ -42,8 +42,7 @@ func Promote(c *sim.Cluster, id view.NodeID) error {
 	}
 	if m := c.Members.GetUp(c.Log.View().ClientNode()); m != nil && slices.Contains(m.Now.Config.Voters, id) {
 		// raft would commit a change without an effect.
-		c.Log.Emit(view.Event{Kind: view.Refused, Node: m.ID, Reason: say.New("%v cannot be promoted, because it is a voter already", id)})
-		return c.Log.Record(view.Step{Kind: view.KindMember, Node: m.ID})
+		return refuse(c, view.KindMember, m.ID, say.New("%v cannot be promoted, because it is a voter already", id))
 	}
 	return changeOne(c, "promote", raftpb.ConfChangeAddNode, id)
 }
@@ -106,8 +105,7 @@ func change(c *sim.Cluster, command string, via view.NodeID, cc raftpb.ConfChang
 	}
 	if why := cmp.Or(Spent(c, changes), rulesOf(c).RefusesChange(m, command, cc)); why != nil {
 		c.Log.Emit(view.ConfigProposedEvent(m.ID, cc))
-		c.Log.Emit(view.Event{Kind: view.Refused, Node: m.ID, Reason: why})
-		return c.Log.Record(view.Step{Kind: view.KindMember, Node: m.ID})
+		return refuse(c, view.KindMember, m.ID, why)
 	}
 	if _, refused, err := ProposeChange(c, m, cc); err != nil || refused {
 		return err

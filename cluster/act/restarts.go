@@ -17,7 +17,7 @@ func Restart(c *sim.Cluster, id view.NodeID) error {
 		return c.Starter.Join(id)
 	}
 	if rulesOf(c).HasStartedByItself(id) {
-		return needless(c, id, say.New("%v has started from its files already", id))
+		return refuse(c, view.KindControl, id, say.New("%v has started from its files already", id))
 	}
 	m, err := startable(c, id)
 	if err != nil {

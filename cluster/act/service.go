@@ -44,7 +44,8 @@ func hasOwnVirtualNodes(c *sim.Cluster) bool {
 	return c.Mode.IsVirtual() && serviceOf(c) == ownService{c}
 }
 
-// Rules has what a sim.Server can add to commands.
+// Rules has what a sim.Server can add to commands. A script cannot know which members start from their files. So it is no
+// mistake to stop a member that could not start, or to start one that could: the step has a refusal.
 type Rules interface {
 	// CannotStart returns an error if the files of a member are known to be damaged. StaysDown says that it is down because
 	// of this, nil if it is not.

@@ -58,7 +58,7 @@ func (g runner) Reopen(id view.NodeID, _ *node.KeptStore) error {
 	g.running[m.ID] = &stepped{Process: p, answeredEarly: map[uint64]bool{}}
 	stored := disk.Recovered{Hard: start.Hard, Entries: start.Entries}
 	stored.Snapshot.Metadata = raftpb.SnapshotMetadata{Term: start.Term, Index: start.Index}
-	n, err := node.Start(g.sim.Starter.Config(id), g.sim.Dir.Closed(id), stored, g.sim.Starter.First) // it bootstraps only if the program has
+	n, err := node.Start(g.sim.Starter.Config(id, nil), g.sim.Dir.Closed(id), stored, g.sim.Starter.First) // it bootstraps only if the program has
 	if err == nil {
 		err = g.sim.Starter.Started(id, n, how, nil)
 	}

@@ -22,7 +22,7 @@ func (o ownNodes) StartEmpty(id view.NodeID, how view.Start, peers []view.NodeID
 	}
 	var empty disk.Recovered
 	o.Starter.addFirstMembers(&empty)
-	n, err := node.Start(o.Starter.Config(id), files, empty, peers)
+	n, err := node.Start(o.Starter.Config(id, nil), files, empty, peers)
 	if err != nil {
 		return err
 	}
@@ -38,7 +38,7 @@ func (o ownNodes) Reopen(id view.NodeID, kept *node.KeptStore) error {
 		return o.Starter.failedToStart(id, files, err)
 	}
 	b := o.Starter.beginning(id, &recovered)
-	n, err := node.Start(o.Starter.configWith(id, kept), files, recovered, b.peers)
+	n, err := node.Start(o.Starter.Config(id, kept), files, recovered, b.peers)
 	if err != nil {
 		return o.Starter.failedToStart(id, files, err)
 	}

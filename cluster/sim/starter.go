@@ -136,7 +136,7 @@ func (st *Starter) startGiven(id view.NodeID) error {
 		return errors.Join(err, files.Close())
 	}
 	st.addFirstMembers(&r)
-	n, err := node.Start(st.Config(id), files, r, nil)
+	n, err := node.Start(st.Config(id, nil), files, r, nil)
 	if err != nil {
 		return errors.Join(err, files.Close())
 	}
@@ -277,10 +277,10 @@ func (st *Starter) failedToStart(id view.NodeID, files *disk.Files, failure erro
 	return nil
 }
 
-// Config returns the configuration with which node id starts. It adds the member if it does not
-// exist.
-func (st *Starter) Config(id view.NodeID) node.Config {
-	s, behaviour := st.Settings, st.members.Ensure(id).Behaviour
+// Config returns the configuration with which node id starts. kept is as in Runner.Reopen. It adds the member if
+// it does not exist.
+func (st *Starter) Config(id view.NodeID, kept *node.KeptStore) node.Config {
+	s, m := st.Settings, st.members.Ensure(id)
 	readOnly := raft.ReadOnlySafe
 	if s.ReadOnly == "lease" {
 		readOnly = raft.ReadOnlyLeaseBased
@@ -296,29 +296,23 @@ func (st *Starter) Config(id view.NodeID) node.Config {
 		Newer:           node.NewerConfig{MaxInflightBytes: s.InflightBytes, DisableConfChangeValidation: s.NoValidation, StepDownOnRemoval: s.StepDown, AsyncStorageWrites: s.Async},
 		SnapshotEntries: s.Snapshot,
 		CatchUpEntries:  s.CatchUp,
-		Broken:          behaviour.Broken,
-		Loop:            behaviour.Loop,
-		LoopAsCode:      behaviour.AsCode,
-		Code:            behaviour.Code,
+		Broken:          m.Broken,
+		Loop:            m.Loop,
+		LoopAsCode:      m.AsCode,
+		Code:            m.Code,
 		Seed:            s.Seed,
 		Timeout: func(term uint64, role view.Role) int {
 			return s.Election + random.Below(s.Election, s.Seed, uint64(id), term, uint64(role))
 		},
-		AppliedBefore: st.members.Ensure(id).appliedBefore,
+		AppliedBefore: m.appliedBefore,
+		KeptStore:     kept,
 
 		Calls:   &st.log.Calls,
 		Empty:   st.Empty,
 		Number:  st.wire.Number,
-		Send:    func(ms []*view.Message) { st.wire.Send(st.members.Get(id), ms) },
+		Send:    func(ms []*view.Message) { st.wire.Send(m, ms) },
 		Applied: func(p kv.Put, e *raftpb.Entry) { st.clients.acknowledgePut(id, p, e) },
 	}
 	st.Mode.Configure(&c)
-	return c
-}
-
-// configWith is Config for a node whose store has survived. kept is nil if it has not.
-func (st *Starter) configWith(id view.NodeID, kept *node.KeptStore) node.Config {
-	c := st.Config(id)
-	c.KeptStore = kept
 	return c
 }

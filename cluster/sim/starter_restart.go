@@ -58,7 +58,7 @@ func (st *Starter) foundDamage(m *Member, damaged *disk.Damaged) {
 
 // Begin runs the first stage of the start of m, which is down. kept is as in Runner.Reopen.
 func (st *Starter) Begin(m *Member, kept *node.KeptStore) error {
-	m.starting = node.Begin(st.configWith(m.ID, kept), st.Dir.Closed(m.ID), func(r *disk.Recovered) []view.NodeID {
+	m.starting = node.Begin(st.Config(m.ID, kept), st.Dir.Closed(m.ID), func(r *disk.Recovered) []view.NodeID {
 		m.begins = st.beginning(m.ID, r)
 		return m.begins.peers
 	})
@@ -92,7 +92,7 @@ func (st *Starter) reopenAlone(id view.NodeID, dropsSnapshot bool) error {
 	if _, err := files.Save(r.Hard, removals); err != nil {
 		return errors.Join(err, files.Close())
 	}
-	n, err := node.Start(st.Config(id), files, r, nil)
+	n, err := node.Start(st.Config(id, nil), files, r, nil)
 	if err != nil {
 		return st.failedToStart(id, files, err)
 	}
