@@ -422,7 +422,7 @@ func (l *lessonMode) showStepView(m *screen.Model) {
 	if s.Task != nil && s.Task == l.attempted && slices.Contains(l.needed, keyaction.ID(keyaction.ChangeLoop)) {
 		m.Editor.Begin(m)
 	} else if s.Task == nil {
-		m.Editor.UnselectCall(m)
+		m.Viewer.Deselect(frame.SourcePane) // so that the code pane shows the Ready's own calls again
 	}
 	l.selectNodeOfText(m)
 }

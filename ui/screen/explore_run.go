@@ -310,7 +310,7 @@ func returnToLoop(m *Model) {
 	m.RunThrough(lines, func() {
 		m.Viewer.Restore(run.askedAt.selection)
 		m.Status.ShowNote(run.Result)
-		m.Editor.MakeRoom(m) // the screen can have become smaller
+		MakeRoomForLoop(m) // the screen can have become smaller
 	})
 }
 

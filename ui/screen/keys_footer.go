@@ -48,7 +48,7 @@ func (km *Keymap) UsefulKeys(m *Model) (keys, end []frame.Hint) {
 // withLoopKeys puts the keys of the loop before those of a mode, and adds them to the taken keys. Only the key that goes on in a lesson
 // stays before them.
 func (km *Keymap) withLoopKeys(m *Model, ofMode []frame.Hint, taken []string) (keys []frame.Hint, allTaken []string) {
-	ofLoop := m.Editor.hints(m)
+	ofLoop := loopHints(m)
 	if len(ofLoop) == 0 {
 		return ofMode, taken
 	}

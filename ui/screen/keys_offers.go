@@ -314,8 +314,8 @@ func WhyNoOlder(m *Model) string {
 	return ""
 }
 
-// WhyNoNewer returns why the screen can show no newer step, "" if it can.
-func WhyNoNewer(m *Model) string { return Unless(m.Viewer.Past(), m.T("this is the newest step")) }
+// whyNoNewer returns why the screen can show no newer step, "" if it can.
+func whyNoNewer(m *Model) string { return Unless(m.Viewer.Past(), m.T("this is the newest step")) }
 
 func whyNoViolation(m *Model) string {
 	if found := m.Lookups.Verdict(&m.Viewer); found != nil && len(found.Violations) > 0 {

@@ -39,7 +39,7 @@ func (m *Model) isIdle() bool {
 
 // runWaiting runs the waiting lines, until one of them continues in the background. A line also runs after an error, as it
 // would if the user had typed it later. The status row then has that error after the last line.
-func (ta *typedAhead) runWaiting(m *Model) {
+func runWaiting(m *Model) {
 	ahead := &m.ahead
 	for m.isIdle() && len(ahead.waiting) > 0 {
 		if !ahead.missed.Error && (m.Status.Current().Error || m.Status.Current().Paused) {
@@ -86,12 +86,12 @@ func (m *Model) keepPrompt(p *PromptLine, msg tea.Msg) {
 }
 
 // takeTyped takes over what the user has typed on the screen that was visible before this one.
-func (ta *typedAhead) takeTyped(m *Model, before *Model) {
+func takeTyped(m, before *Model) {
 	m.ahead, before.ahead = before.ahead, typedAhead{}
 	if p := before.commandPrompt(); p != nil {
 		before.Overlay = p.covers
 		text := p.Input.Value()
-		ta.waiting = append(ta.waiting, func(m *Model) { m.OpenPrompt(text) })
+		m.ahead.waiting = append(m.ahead.waiting, func(m *Model) { m.OpenPrompt(text) })
 	}
 }
 

@@ -88,7 +88,7 @@ func (l *liveMode) Describe(m *Model, out Outcome, s *frame.Status) {
 func (l *liveMode) Tell(m *Model, _ int) {
 	if !m.narrates() {
 		if c := m.captions.caption(m, subject.Voice{}); c.Topic == subject.Ready || c.Topic == subject.Tick && m.Viewer.Past() {
-			m.captions.show(m, c, "")
+			showCaption(m, c, "")
 		} else {
 			m.Status.DropExplanation()
 		}
@@ -98,7 +98,7 @@ func (l *liveMode) Tell(m *Model, _ int) {
 	if c.Topic != subject.Nothing && c.Topic != subject.Idle && c.Topic != subject.Tick && !m.Viewer.Past() {
 		keys = l.hints.once(m.Viewer.At(), m.F("Press %s for the next Ready, %s for one step, or %s to resume.", m.Keys.Of(keyaction.NextReady), m.Keys.Of(keyaction.Step), m.Keys.Of(keyaction.Play)))
 	}
-	m.captions.show(m, c, keys)
+	showCaption(m, c, keys)
 }
 
 // poll reads the state of the live cluster when the next frame is due.
@@ -125,7 +125,7 @@ func (l *liveMode) polled(m *Model, now cmdrunner.Outcome) {
 	m.Viewer.Grow(now.Lab, now.Steps)
 	m.Viewer.SetState(now.State)
 	at := m.Viewer.State().At(m.Viewer.Oldest(), m.Viewer.Newest())
-	if at != before && l.staysAtStep(m) {
+	if at != before && staysAtStep(m) {
 		m.Run(fmt.Sprintf("goto %d", before))
 		return
 	}
@@ -155,6 +155,6 @@ func (l *liveMode) polled(m *Model, now cmdrunner.Outcome) {
 // staysAtStep reports whether the screen must stay at its step while a live cluster makes steps.
 // This is so if an item in the space-time view is selected, because the item would scroll away at
 // once.
-func (*liveMode) staysAtStep(m *Model) bool {
+func staysAtStep(m *Model) bool {
 	return m.Viewer.ClusterRuns() && m.Viewer.Page() == frame.SpaceTimePage && m.Viewer.Item(frame.SpaceTimePane) != (frame.Item{}) && m.Viewer.At() >= m.Viewer.Oldest()
 }

@@ -249,7 +249,7 @@ func (n *narrator) Tell(m *Model, before int) {
 	if c.Topic == subject.Story && needsWordOnReady(m) && c.HasRoom(advice, m.Say(wordOnReady)) {
 		advice = subject.Sentences(n.hints.once(m.Viewer.At(), m.Say(wordOnReady)), advice)
 	}
-	m.captions.show(m, c, cmp.Or(adviseFirstRequest(m), advice))
+	showCaption(m, c, cmp.Or(adviseFirstRequest(m), advice))
 }
 
 // adviseAfterTick names the keys that help if ticks alone lead nowhere, and else returns "". ended is set if the line of the

@@ -28,7 +28,7 @@ func (pt *pointer) handle(m *Model, e tea.MouseMsg) {
 	case e.Button == tea.MouseButtonWheelDown:
 		pt.wheel(m, e, wheelRows)
 	case e.Button == tea.MouseButtonLeft && e.Action == tea.MouseActionPress && m.Overlay != nil:
-		pt.clickOverlay(m, e.X, e.Y)
+		clickOverlay(m, e.X, e.Y)
 	case e.Button == tea.MouseButtonLeft && e.Action == tea.MouseActionPress:
 		pt.click(m, e.X, e.Y)
 	case e.Button == tea.MouseButtonLeft && e.Action == tea.MouseActionMotion && m.Overlay == nil:
@@ -54,7 +54,7 @@ func (pt *pointer) wheel(m *Model, e tea.MouseMsg, by int) {
 			m.mode.Scroll(m, by)
 		}
 	case frame.EventsPane:
-		pt.scrollEvents(m, by)
+		scrollEvents(m, by)
 	default:
 		m.moveCursor(p, by)
 	}
@@ -62,7 +62,7 @@ func (pt *pointer) wheel(m *Model, e tea.MouseMsg, by int) {
 
 // scrollEvents scrolls the list of events. The list scrolls only with its cursor, so scrollEvents
 // puts the cursor at the edge of the pane and moves it from there.
-func (pt *pointer) scrollEvents(m *Model, by int) {
+func scrollEvents(m *Model, by int) {
 	if m.Viewer.IsTable(frame.EventsPane) {
 		moveInTable(m, by)
 		return
@@ -83,7 +83,7 @@ func (pt *pointer) scrollEvents(m *Model, by int) {
 
 // clickOverlay chooses the option of the overlay below the pointer, or presses the key. A click beside the
 // overlay closes it.
-func (pt *pointer) clickOverlay(m *Model, x, y int) {
+func clickOverlay(m *Model, x, y int) {
 	s := m.Drawn().HitAt(x, y)
 	switch {
 	case s != nil && s.Item.Kind == frame.Press:
@@ -132,12 +132,12 @@ func (pt *pointer) click(m *Model, x, y int) {
 	case s.Pane == frame.FieldsPane && s.Item.Kind == frame.Moment:
 		clickTickBox(m, s.Item)
 	default:
-		pt.clickItem(m, f, s, x, y)
+		clickItem(m, f, s, x, y)
 	}
 }
 
 // clickItem selects an item of a pane, or opens it if it is selected already.
-func (pt *pointer) clickItem(m *Model, f *frame.Frame, s *frame.HitArea, x, y int) {
+func clickItem(m *Model, f *frame.Frame, s *frame.HitArea, x, y int) {
 	again := m.Viewer.Pane() == s.Pane && m.Viewer.Cursor(s.Pane) == s.Item
 	m.Editor.HoldRows(m, f, s.Item)
 	if isOfReady := s.Pane == frame.FieldsPane && s.Item.Kind != frame.Node; isOfReady && !m.Viewer.HasExact() {

@@ -46,8 +46,8 @@ func captionRoom(width int) int {
 	return rows*width - lostColumns
 }
 
-// show shows a caption, and then an advice, which can be "".
-func (cs *captions) show(m *Model, c subject.Caption, advice string) {
+// showCaption shows a caption, and then an advice, which can be "".
+func showCaption(m *Model, c subject.Caption, advice string) {
 	if c.Topic == subject.Nothing || m.showsPlainRing() {
 		m.Status.DropExplanation()
 		return
@@ -69,12 +69,12 @@ func (cs *captions) show(m *Model, c subject.Caption, advice string) {
 	if advice == HowToStep(m) && m.CutsStatus() { // the bottom line has these keys too, so they need not cover the Ready
 		advice = ""
 	}
-	cs.showWithWay(m, status.Caption{Node: m.Viewer.Situation().Node(), Topic: c.Topic, Body: subject.Sentences(prelude, c.Body(advice)), Advice: advice, Unsaid: c.Unsaid(advice)}, c.Way)
+	showWithWay(m, status.Caption{Node: m.Viewer.Situation().Node(), Topic: c.Topic, Body: subject.Sentences(prelude, c.Body(advice)), Advice: advice, Unsaid: c.Unsaid(advice)}, c.Way)
 }
 
 // showWithWay shows a caption with the count of what the last key has passed, which can be "". The count comes first if the
 // end of the caption is cut.
-func (cs *captions) showWithWay(m *Model, c status.Caption, way string) {
+func showWithWay(m *Model, c status.Caption, way string) {
 	m.Status.Explain(subject.Sentences(c.Body, way, c.Advice))
 	if way != "" && m.CutsStatus() {
 		m.Status.Explain(subject.Sentences(way, c.Body, c.Advice))
@@ -92,8 +92,8 @@ func openCaption(m *Model) {
 	m.OpenText(m.T("caption"), cmp.Or(text, m.T("this step has no caption")))
 }
 
-// replaceStale names the selected node instead of a caption whose node the frame has left.
-func (cs *captions) replaceStale(m *Model) {
+// replaceStaleCaption names the selected node instead of a caption whose node the frame has left.
+func replaceStaleCaption(m *Model) {
 	isShown := m.Status.Current().Explains && m.Status.Current().Note == m.Status.Caption().Text
 	isAtRest := !m.Viewer.Playing() && !m.Busy()
 	if isShown && isAtRest && m.Status.Caption().Node != m.Viewer.Selected() && m.Status.Caption().Node != m.Viewer.Situation().Node() {
@@ -107,7 +107,7 @@ func (labMode) Tell(m *Model, _ int) {
 	c := m.captions.caption(m, subject.Voice{})
 	hasNote := m.Status.Current().Note != "" && !(m.mode.Traits().ReadOnly && m.Viewer.Situation().WentByStep(m.captions.arrival(m)))
 	if c.Topic >= subject.Ready || !hasNote {
-		m.captions.show(m, c, "")
+		showCaption(m, c, "")
 	}
 }
 

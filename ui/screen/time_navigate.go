@@ -265,14 +265,14 @@ func (t *trail) retrace(m *Model, by stride) bool {
 	m.Viewer.NoteSeen()
 	m.Begin(fmt.Sprintf("goto %d", d.from), func(out Outcome) {
 		if m.Report(out, 0); out.Err == nil {
-			t.restorePicture(m, d)
+			restorePicture(m, d)
 		}
 	})
 	return true
 }
 
 // restorePicture shows the step of a departure as it was. A note or an error does not come back, but a caption does.
-func (t *trail) restorePicture(m *Model, d departure) {
+func restorePicture(m *Model, d departure) {
 	m.Viewer.ShowTicks(d.byTicks)
 	m.Viewer.RestoreChoice(d.choice)
 	if d.status.Explains && d.choice.Framed == m.Viewer.Selected() {

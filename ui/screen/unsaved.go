@@ -43,7 +43,7 @@ func (wk *Work) Exists(m *Model) bool {
 }
 
 // hasWorked reports whether a line that has just made steps is work. Watching a lesson's cluster is none.
-func (wk *Work) hasWorked(m *Model, line command.Line) bool {
+func hasWorked(m *Model, line command.Line) bool {
 	if m.HasLesson() {
 		return !m.Viewer.State().Branch.ByLesson && !isOfPlayer(line)
 	}

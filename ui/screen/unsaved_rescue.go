@@ -20,7 +20,7 @@ func (s *Screens) hasPanicked() bool {
 	return slices.ContainsFunc(s.open, func(m *Model) bool { return m.Crash.Err() != nil })
 }
 
-// rescue saves the unsaved branches of each screen, and writes a line about each to out. The program must have ended.
+// rescueBranch saves the unsaved branches of each screen, and writes a line about each to out. The program must have ended.
 func (s *Screens) rescue(out io.Writer) {
 	if InPage {
 		return
@@ -35,18 +35,18 @@ func (s *Screens) rescue(out io.Writer) {
 // rescueBranches saves the shown branch, unless it is only that of a lesson. Then it saves each other one that would be lost.
 func (wk *Work) rescueBranches(m *Model, out io.Writer) {
 	if shown := m.Viewer.State().Branch; !shown.ByLesson || wk.isLost(m, shown) {
-		fmt.Fprintln(out, wk.rescue(m, "", shown))
+		fmt.Fprintln(out, rescueBranch(m, "", shown))
 	}
 	for _, b := range m.Viewer.State().Branches {
 		if !b.Current && wk.isLost(m, b) {
-			fmt.Fprintf(out, "%s: %s\n", b.Name, wk.rescue(m, b.Name, b))
+			fmt.Fprintf(out, "%s: %s\n", b.Name, rescueBranch(m, b.Name, b))
 		}
 	}
 }
 
-// rescue writes the branch b to a new file, and says how the user gets it back. name is its name, or "" for the current
+// rescueBranch writes the branch b to a new file, and says how the user gets it back. name is its name, or "" for the current
 // branch, which a running command can have changed. If no file can be written, the result has the whole session.
-func (wk *Work) rescue(m *Model, name string, b session.Branch) string {
+func rescueBranch(m *Model, name string, b session.Branch) string {
 	text, err := m.Engine.SavedBranch(name)
 	if err != nil {
 		return m.F("this cannot be saved: %v", err)

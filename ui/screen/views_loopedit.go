@@ -21,19 +21,15 @@ type LoopEditor struct{ loopedit.Editor }
 // loopActions are the actions of loopKeys.
 var loopActions = []keyaction.ID{keyaction.WhatBreaks, keyaction.SwitchCall, keyaction.EarlierCall, keyaction.LaterCall}
 
-// HasKeys reports whether the keys of loopKeys work now.
-func (ed *LoopEditor) HasKeys(m *Model) bool {
+// HasLoopKeys reports whether the keys of loopKeys work now.
+func HasLoopKeys(m *Model) bool {
 	return m.Viewer.SelectsCode() && !m.Finding.ShowsHarm(m) && whyFixed(m) == ""
 }
 
 // givenLoop returns the loop that the commands up to the shown step have given to the node of the code pane.
 func givenLoop(v *viewer.Viewer) (loop view.Loop, isGoFile bool) {
-	return loopedit.Given(commandsSoFar(v), v.View(), v.Situation().Node())
-}
-
-// commandsSoFar returns the commands that have made the steps up to the shown one.
-func commandsSoFar(v *viewer.Viewer) []string {
-	return v.State().Commands[:min(int(v.Step(v.At()).Command), len(v.State().Commands))]
+	commandsSoFar := v.State().Commands[:min(int(v.Step(v.At()).Command), len(v.State().Commands))]
+	return loopedit.Given(commandsSoFar, v.View(), v.Situation().Node())
 }
 
 // ruleChangesLoop reports whether the node of the code pane breaks a rule that moves or drops a stage.
@@ -116,11 +112,11 @@ func (ed *LoopEditor) Show(m *Model) {
 	m.Viewer.Deselect(frame.StagesPane)
 	ed.Top, ed.Held = 0, false
 	m.Status.Clear() // so that the caption explains the call
-	ed.MakeRoom(m)
+	MakeRoomForLoop(m)
 	if loop, isGoFile := givenLoop(&m.Viewer); isGoFile {
 		m.moveCursor(frame.SourcePane, 1)
 	} else {
-		SelectCall(&m.Viewer, ed.RowsOf(loop)[0])
+		SelectCall(&m.Viewer, ed.Rows.Of(loop)[0])
 	}
 }
 
@@ -130,9 +126,6 @@ func (ed *LoopEditor) Begin(m *Model) {
 	ed.Show(m)
 }
 
-// UnselectCall ends the changing of the loop, so that the code pane shows the Ready's own calls again.
-func (ed *LoopEditor) UnselectCall(m *Model) { m.Viewer.Deselect(frame.SourcePane) }
-
 // reset gives the calls that are off their usual rows, except in a lesson, which can ask for these.
 func (ed *LoopEditor) reset(m *Model) {
 	ed.Editor = loopedit.Editor{}
@@ -141,13 +134,13 @@ func (ed *LoopEditor) reset(m *Model) {
 	}
 }
 
-// solvesTask reports whether the user changes the loop for a task of a lesson.
-func (ed *LoopEditor) solvesTask(m *Model) bool {
-	return m.mode.AwaitsMove(m) && ed.HasKeys(m) && canChangeLoop(m)
+// solvesLoopTask reports whether the user changes the loop for a task of a lesson.
+func solvesLoopTask(m *Model) bool {
+	return m.mode.AwaitsMove(m) && HasLoopKeys(m) && canChangeLoop(m)
 }
 
-// MakeRoom gives the focus to a code pane that has a row for each call. It reports whether the panes have changed.
-func (ed *LoopEditor) MakeRoom(m *Model) bool {
+// MakeRoomForLoop gives the focus to a code pane that has a row for each call. It reports whether the panes have changed.
+func MakeRoomForLoop(m *Model) bool {
 	page, zoom, showedCode := m.Viewer.Page(), m.Viewer.Zoomed(), m.Viewer.PrefersCode()
 	rows := frame.LoopRows * m.Frame().OptionRows()
 	hasRoom := func() bool { return m.Layout().Panes[frame.SourcePane].H > rows }
@@ -161,9 +154,6 @@ func (ed *LoopEditor) MakeRoom(m *Model) bool {
 	return m.Viewer.Page() != page || m.Viewer.Zoomed() != zoom || m.Viewer.PrefersCode() != showedCode && !m.HasLesson()
 }
 
-// RowsOf returns the rows of a loop's calls, with those that are off.
-func (ed *LoopEditor) RowsOf(loop view.Loop) loopedit.Rows { return ed.Rows.Of(loop) }
-
 // HoldRows keeps a call in the row that it has in a drawn frame. It ignores other items.
 func (ed *LoopEditor) HoldRows(m *Model, f *frame.Frame, call frame.Item) {
 	i := slices.IndexFunc(f.HitAreas, func(a frame.HitArea) bool { return a.Item == call && !a.Rect.Empty() })
@@ -172,7 +162,7 @@ func (ed *LoopEditor) HoldRows(m *Model, f *frame.Frame, call frame.Item) {
 	}
 	loop, _ := givenLoop(&m.Viewer)
 	ed.Top = f.HitAreas[i].Rect.Y
-	for _, s := range ed.RowsOf(loop) {
+	for _, s := range ed.Rows.Of(loop) {
 		for line, last := nodecode.Find().Of(s); line <= last; line++ {
 			if uint64(line) == call.Number {
 				return
@@ -182,22 +172,22 @@ func (ed *LoopEditor) HoldRows(m *Model, f *frame.Frame, call frame.Item) {
 	}
 }
 
-// hints returns the keys with which the bottom line begins while the user changes the loop, or watches its harm.
-func (ed *LoopEditor) hints(m *Model) (hints []frame.Hint) {
+// loopHints returns the keys with which the bottom line begins while the user changes the loop, or watches its harm.
+func loopHints(m *Model) (hints []frame.Hint) {
 	if m.Finding.ShowsHarm(m) {
 		return []frame.Hint{m.Keys.HintFor(keyaction.Leave, m.Within("key", "back to the loop"))}
 	}
-	if !ed.HasKeys(m) {
+	if !HasLoopKeys(m) {
 		return nil
 	}
 	if len(m.Keys.Hints(m, keyaction.SwitchCall)) == 0 {
 		return m.Keys.Hints(m, keyaction.WhatBreaks)
 	}
-	return append(m.Keys.Hints(m, ed.possibleChanges(m)...), m.Keys.HintFor(keyaction.Down, m.Within("key", "select")))
+	return append(m.Keys.Hints(m, possibleLoopChanges(m)...), m.Keys.HintFor(keyaction.Down, m.Within("key", "select")))
 }
 
-// possibleChanges returns the actions of loopKeys that do something with the selected line.
-func (ed *LoopEditor) possibleChanges(m *Model) []keyaction.ID {
+// possibleLoopChanges returns the actions of loopKeys that do something with the selected line.
+func possibleLoopChanges(m *Model) []keyaction.ID {
 	loop, s := EditedLoop(&m.Viewer), CallOf(m.Viewer.Item(frame.SourcePane))
 	if loop == nil || s == view.NoStage {
 		return []keyaction.ID{keyaction.WhatBreaks}
@@ -212,12 +202,12 @@ func (ed *LoopEditor) possibleChanges(m *Model) []keyaction.ID {
 	return actions
 }
 
-// buttons returns the buttons that replace these keys on a touch screen, nil for none. They stay while a command runs.
-func (ed *LoopEditor) buttons(m *Model) (all []Button) {
+// loopButtons returns the buttons that replace these keys on a touch screen, nil for none. They stay while a command runs.
+func loopButtons(m *Model) (all []Button) {
 	if m.Finding.ShowsHarm(m) {
 		return []Button{{keyaction.ChangeLoop.Name(), m.Within("key", "back to the loop")}}
 	}
-	if !ed.HasKeys(m) || !canChangeLoop(m) {
+	if !HasLoopKeys(m) || !canChangeLoop(m) {
 		return nil
 	}
 	for _, id := range loopActions {

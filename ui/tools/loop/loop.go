@@ -29,7 +29,7 @@ func (*Tool) Equip(m *screen.Model, _ screen.Options) error {
 // Takes lets the mouse drag a call.
 func (t *Tool) Takes(m *screen.Model, in screen.Input) bool {
 	switch at := in.Tap.Rect; {
-	case in.Way == screen.ByPress && m.Editor.HasKeys(m) && screen.CallOf(in.Tap.Item) != view.NoStage: // or the user has missed a row with a finger
+	case in.Way == screen.ByPress && screen.HasLoopKeys(m) && screen.CallOf(in.Tap.Item) != view.NoStage: // or the user has missed a row with a finger
 		t.draggedRow, m.Editor.Held = at.Y, true
 		return true
 	case in.Way == screen.ByDrag:
@@ -45,7 +45,7 @@ func (t *Tool) Takes(m *screen.Model, in screen.Input) bool {
 
 // dropTarget returns the other call at a cell to which the mouse has dragged the selected one, NoStage for none.
 func (t *Tool) dropTarget(m *screen.Model, x, y int) view.Stage {
-	if t.draggedRow == 0 || t.draggedRow == y || !m.Editor.HasKeys(m) {
+	if t.draggedRow == 0 || t.draggedRow == y || !screen.HasLoopKeys(m) {
 		return view.NoStage
 	}
 	if area := m.Drawn().HitAt(x, y); area != nil && screen.CallOf(area.Item) != screen.CallOf(m.Viewer.Item(frame.SourcePane)) {
@@ -65,7 +65,7 @@ func dropCall(m *screen.Model, target view.Stage) {
 type loopChange func(m *screen.Model, loop view.Loop, s view.Stage) (changed view.Loop, why string)
 
 func switchCall(m *screen.Model, loop view.Loop, s view.Stage) (view.Loop, string) {
-	return m.Editor.RowsOf(loop).Switch(loop, s), ""
+	return m.Editor.Rows.Of(loop).Switch(loop, s), ""
 }
 
 // moveCall returns the change that moves a call below the next one that is on, or up if by is -1.
@@ -86,7 +86,7 @@ func moveCall(by int) loopChange {
 // moveCallTo returns the change that moves a call to the row of another one.
 func moveCallTo(target view.Stage) loopChange {
 	return func(m *screen.Model, loop view.Loop, s view.Stage) (view.Loop, string) {
-		rows := m.Editor.RowsOf(loop).Move(s, target)
+		rows := m.Editor.Rows.Of(loop).Move(s, target)
 		m.Editor.Rows = rows
 		return rows.Loop(loop.Has), ""
 	}
@@ -100,11 +100,11 @@ func changeCall(change loopChange) screen.Action {
 			m.Status.ShowError(m.F("select a call of the loop; %s selects the first one", m.Keys.Of(keyaction.ChangeLoop)))
 			return
 		}
-		if m.Editor.MakeRoom(m) {
+		if screen.MakeRoomForLoop(m) {
 			return // the user could not see what the key would change
 		}
 		m.Editor.HoldRows(m, m.Drawn(), m.Viewer.Item(frame.SourcePane))
-		m.Editor.Rows = m.Editor.RowsOf(*loop)
+		m.Editor.Rows = m.Editor.Rows.Of(*loop)
 		changed, why := change(m, *loop, s)
 		if m.Status.Refuse(why) || changed == *loop { // a call can have passed only calls that are off
 			return
