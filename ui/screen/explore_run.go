@@ -68,16 +68,7 @@ func (fi *Finding) play(m *Model, out Outcome) {
 
 // PlayRun goes to the beginning of a run, and plays it.
 func (fi *Finding) PlayRun(m *Model, found *FoundRun) {
-	m.Begin(fmt.Sprintf("goto %d", found.Begin), func(out Outcome) {
-		if out.Err != nil {
-			m.Fail(out, 0)
-			return
-		}
-		fi.run = found
-		m.Player.startPlaying(m)
-		m.Tell(m.Viewer.At())
-		m.Player.scheduleSteps(m)
-	})
+	playFrom(m, found.Begin, func() { fi.run = found })
 }
 
 // IsShown reports whether the shown step belongs to the last run that "explore" has found.
@@ -96,8 +87,8 @@ func (f *FoundRun) tell(m *Model) {
 	if text != f.said {
 		f.said, f.saidAt = text, m.Viewer.At()
 	}
-	if m.Viewer.At() == f.End {
-		text += m.Finding.afterRun(m)
+	if m.Viewer.At() == f.End && !m.Finding.ShowsHarm(m) { // at a harm, the bottom line has the key, and the harm needs the rows
+		text += " " + m.F("This is the end: %s and then %s play it from the start.", m.Keys.Of(keyaction.FirstStep), m.Keys.Of(keyaction.Play))
 	}
 	m.Status.Explain(text)
 }
@@ -312,12 +303,4 @@ func returnToLoop(m *Model) {
 		m.Status.ShowNote(run.Result)
 		MakeRoomForLoop(m) // the screen can have become smaller
 	})
-}
-
-// afterRun says what the user can do at the end of a run that was found.
-func (fi *Finding) afterRun(m *Model) string {
-	if fi.ShowsHarm(m) {
-		return "" // the bottom line has the key, and the harm needs the rows
-	}
-	return " " + m.F("This is the end: %s and then %s play it from the start.", m.Keys.Of(keyaction.FirstStep), m.Keys.Of(keyaction.Play))
 }

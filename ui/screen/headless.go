@@ -158,7 +158,7 @@ func (h Headless) runLines(s *script.Script, options func(remaining []command.Li
 			return &script.Error{Name: s.Name, Line: s.Lines[n-1].Number, Err: err}
 		}
 	}
-	h.warnOfDifference(stored)
+	h.Status.Prepend(h.Say(stored.Warning(h.Viewer.Lab())))
 	return nil
 }
 

@@ -227,17 +227,6 @@ func whyRealTime(m *Model) string {
 	return Unless(!m.mode.Traits().RealTime || m.Viewer.Past(), m.T("a live cluster runs in real time"))
 }
 
-// whyNoNode returns why no command can act on a node, "" if this process runs the node.
-func whyNoNode(m *Model, id view.NodeID) string {
-	switch n := m.Viewer.View().Node(id); {
-	case n == nil:
-		return m.F("there is no %v", id)
-	case n.Remote:
-		return m.F("%v runs in another process", n.ID)
-	}
-	return ""
-}
-
 // whyNotUp returns why the selected node is not up, "" if it is.
 func whyNotUp(m *Model) string {
 	if why := whyNotRunning(m); why != "" || m.Viewer.Node().Up {
@@ -252,14 +241,16 @@ func whyNotRunning(m *Model) string { return WhyStopped(m, m.Viewer.Selected()) 
 
 // WhyStopped is whyNotRunning for any node.
 func WhyStopped(m *Model, id view.NodeID) string {
-	n := m.Viewer.View().Node(id)
-	if why := whyNoNode(m, id); why != "" || n.Up || n.Starting() {
-		return why
-	}
-	if n.Removed {
+	switch n := m.Viewer.View().Node(id); {
+	case n == nil:
+		return m.F("there is no %v", id)
+	case n.Remote:
+		return m.F("%v runs in another process", n.ID)
+	case n.Up || n.Starting():
+		return ""
+	case n.Removed:
 		return m.F("%v was removed", id)
-	}
-	if !m.Keys.Allows(m, keyaction.Restart.Name()) {
+	case !m.Keys.Allows(m, keyaction.Restart.Name()):
 		return m.F("%v is down", id)
 	}
 	return m.F("%v is down; %s restarts it", id, m.Keys.Of(keyaction.Restart))

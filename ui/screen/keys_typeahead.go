@@ -59,10 +59,7 @@ func runWaiting(m *Model) {
 
 // waitingNote says how many lines wait, "" if there are none.
 func (ta *typedAhead) waitingNote(m *Model) string {
-	if len(ta.waiting) == 0 {
-		return ""
-	}
-	return m.Plural(len(ta.waiting), "1 line waits", "%d lines wait")
+	return Unless(len(ta.waiting) == 0, m.Plural(len(ta.waiting), "1 line waits", "%d lines wait"))
 }
 
 // commandPrompt returns the prompt for commands if it is open, else nil.

@@ -161,12 +161,16 @@ func (me *Menu) Press(m *Model, k tea.KeyMsg) {
 	}
 }
 
-// moveSideways changes the value of an item, or else selects another node.
+// moveSideways changes the value of an item. Otherwise it selects the next node for the items, or the previous one if by is -1.
 func (me *Menu) moveSideways(m *Model, it Item, by int) {
-	if it.Turn == nil {
-		me.moveNode(m, by)
-	} else if err := it.Turn(by); err != nil {
-		me.Refused = m.Say(err)
+	switch {
+	case it.Turn != nil:
+		if err := it.Turn(by); err != nil {
+			me.Refused = m.Say(err)
+		}
+	case me.AboutNode:
+		m.Viewer.SelectByHand(neighbour(&m.Viewer, by))
+		m.Status.ShowNote(m.F("%v selected", m.Viewer.Selected())) // an older note can name another node
 	}
 }
 
@@ -380,14 +384,6 @@ func (me *Menu) ChooseAfterRun(m *Model) {
 			me.chooseNow(m, me.Selected(me.shownItems(m)))
 		})
 	})
-}
-
-// moveNode selects the next node for the items, or the previous one if by is -1.
-func (me *Menu) moveNode(m *Model, by int) {
-	if me.AboutNode {
-		m.Viewer.SelectByHand(neighbour(&m.Viewer, by))
-		m.Status.ShowNote(m.F("%v selected", m.Viewer.Selected())) // an older note can name another node
-	}
 }
 
 // GroupLine returns a command for some nodes. chosen and others are lists such as "1,2".

@@ -243,7 +243,9 @@ func (n *narrator) Tell(m *Model, before int) {
 			advice = n.whatNext(m, true)
 		}
 	case subject.Example, subject.Story:
-		n.noteSaid(cmp.Or(own, sentence), m.Viewer.At())
+		if said := cmp.Or(own, sentence); said != n.said {
+			n.said, n.saidAt = said, m.Viewer.At()
+		}
 		advice = n.advice(m, now.Ended, routine)
 	}
 	if c.Topic == subject.Story && needsWordOnReady(m) && c.HasRoom(advice, m.Say(wordOnReady)) {
@@ -265,12 +267,6 @@ func (n *narrator) adviseAfterTick(m *Model, ended bool) string {
 		return n.proposals.once(m.Viewer.At(), adviseAfterOwnSnapshot(m))
 	}
 	return ""
-}
-
-func (n *narrator) noteSaid(text string, at int) {
-	if text != n.said {
-		n.said, n.saidAt = text, at
-	}
 }
 
 const wordOnReady say.Word = "A Ready is raft's list of things to do: save, send, apply."

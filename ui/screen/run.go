@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"os"
+	"slices"
 
 	tea "github.com/charmbracelet/bubbletea"
 
@@ -63,7 +64,8 @@ func (m *Model) loop(ctx context.Context, options ...tea.ProgramOption) error {
 		err = cmp.Or(err, served.tools.close())
 	}
 	failed := s.Err()
-	if wasNotAsked := s.Top().interrupted || err != nil || s.hasPanicked(); wasNotAsked {
+	hasPanicked := slices.ContainsFunc(s.open, func(m *Model) bool { return m.Crash.Err() != nil })
+	if wasNotAsked := s.Top().interrupted || err != nil || hasPanicked; wasNotAsked {
 		s.rescue(os.Stderr)
 	}
 	for _, other := range s.open {

@@ -70,8 +70,7 @@ func (m *Model) moveCursor(p frame.Pane, by int) {
 func jump(end int) Action {
 	return func(m *Model) {
 		if m.Viewer.Pane() == frame.NodesPane || m.Viewer.IsInExact() && !selectsExactRow(&m.Viewer) {
-			id := [...]keyaction.ID{keyaction.FirstStep, keyaction.Newest}[end]
-			m.Keys.Row(id).Perform(m)
+			m.Perform([...]keyaction.ID{keyaction.FirstStep, keyaction.Newest}[end])
 			return
 		}
 		if end == 0 && m.Viewer.Pane() == frame.EventsPane && m.Viewer.Found() != nil && m.Viewer.Found().Done(m.Viewer.Len()) < 100 {
@@ -217,14 +216,6 @@ func violation(v *viewer.Viewer) *view.Violation {
 
 func storyAt(v *viewer.Viewer, step int) story.Line { return story.At(v.Step, v.Summary(), step) }
 
-// refusal returns the event with which raft has refused the request of a command, nil for none.
-func refusal(v *viewer.Viewer, out Outcome) *view.Event {
-	if out.Made() == 0 {
-		return nil
-	}
-	return v.Step(out.First).Refusal()
-}
-
 // selectedMessage returns the number of the selected message, 0 for none.
 func selectedMessage(v *viewer.Viewer) int { return int(v.Item(frame.MessagesPane).Number) }
 
@@ -294,7 +285,8 @@ func (out Outcome) notePace(m *Model, before int) {
 	kind := m.Viewer.Step(m.Viewer.At()).Kind
 	stopsAtReady := out.Spec.Does(command.RunsToReady) && kind == view.KindTake
 	stopsAtMessage := out.Spec.Does(command.RunsUntil) && kind == view.KindDeliver
-	asksForStep := out.isOneStep() || out.IsBreak() || out.Spec.Does(command.RunsStages, command.RunsReady)
+	isOneStep := out.Spec.Does(command.RunsSteps, command.GoesForward) && out.Text == out.Spec.Name // it has no count
+	asksForStep := isOneStep || out.IsBreak() || out.Spec.Does(command.RunsStages, command.RunsReady)
 	isSingle := stopsAtReady || stopsAtMessage || asksForStep || m.Viewer.Past()
 	m.Viewer.NotePace(before, isSingle)
 }

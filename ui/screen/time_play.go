@@ -3,6 +3,7 @@ package screen
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"slices"
 	"time"
 
@@ -130,6 +131,20 @@ func pausesPlayer(m *Model, line command.Line) bool {
 func (pb *Playback) startPlaying(m *Model) {
 	pb.Start(m.replays())
 	m.Status.Show(frame.Status{Line: m.nextStep(1), Note: m.F("playing; %s or %s pauses", m.Keys.Of(keyaction.Play), m.Keys.Of(keyaction.Step))})
+}
+
+// playFrom goes to a step, and plays from there. It calls arrived before it tells the first step.
+func playFrom(m *Model, step int, arrived func()) {
+	m.Begin(fmt.Sprintf("goto %d", step), func(out Outcome) {
+		if out.Err != nil {
+			m.Fail(out, 0)
+			return
+		}
+		arrived()
+		m.Player.startPlaying(m)
+		m.Tell(m.Viewer.At())
+		m.Player.scheduleSteps(m)
+	})
 }
 
 // PauseLab pauses the player if it works, and says so. A live cluster goes on.

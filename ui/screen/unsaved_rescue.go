@@ -15,11 +15,6 @@ import (
 // This file saves the user's work if the program ends without asking them: after ctrl-c, a signal or a panic. Later runs
 // offer these sessions.
 
-// hasPanicked reports whether a bug has ended the program.
-func (s *Screens) hasPanicked() bool {
-	return slices.ContainsFunc(s.open, func(m *Model) bool { return m.Crash.Err() != nil })
-}
-
 // rescueBranch saves the unsaved branches of each screen, and writes a line about each to out. The program must have ended.
 func (s *Screens) rescue(out io.Writer) {
 	if InPage {

@@ -35,8 +35,7 @@ func moveInTable(m *Model, by int) {
 
 // GoToRow shows the step of a row, and selects its node.
 func GoToRow(m *Model, row frame.Item) {
-	if why := WhyBusy(m); why != "" {
-		m.Status.ShowError(why)
+	if m.Status.Refuse(WhyBusy(m)) {
 		return
 	}
 	m.Pause()
@@ -59,7 +58,7 @@ func jumpInTable(m *Model, end int) {
 	row := readytable.Ends(m.Viewer.Content())[end]
 	switch {
 	case end == 1 && m.Viewer.Found() == nil:
-		m.Keys.Row(keyaction.Newest).Perform(m)
+		m.Perform(keyaction.Newest)
 	case row.Kind != frame.Nothing:
 		GoToRow(m, row)
 	}

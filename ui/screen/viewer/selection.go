@@ -223,9 +223,6 @@ func (v *Viewer) IsTable(p frame.Pane) bool {
 	return p == frame.EventsPane && v.trace.len > 0 && readytable.ReplacesEvents(v.page, unknown, v.trace.lab.Copied())
 }
 
-// message returns the number of the selected message, 0 for none.
-func (s *selection) message() int { return int(s.cursors[frame.MessagesPane].Number) }
-
 // Adapt selects another node or message if the cluster does not have the selected one.
 func (v *Viewer) Adapt() {
 	s, now := &v.selection, v.View()
@@ -237,7 +234,7 @@ func (v *Viewer) Adapt() {
 		*cursor = frame.Item{}
 		return
 	}
-	i, _ := slices.BinarySearchFunc(now.Messages, s.message(), func(f view.InFlight, id int) int { return cmp.Compare(f.ID, id) })
+	i, _ := slices.BinarySearchFunc(now.Messages, int(cursor.Number), func(f view.InFlight, id int) int { return cmp.Compare(f.ID, id) })
 	id := now.Messages[min(i, len(now.Messages)-1)].ID
 	*cursor = frame.Item{Kind: frame.Message, Number: uint64(id), Step: now.Step}
 }

@@ -18,7 +18,7 @@ func (v *Viewer) At() int { return v.at }
 func (v *Viewer) Oldest() int { return v.trace.oldest }
 
 // Newest returns the number of the newest step, -1 if there is none.
-func (v *Viewer) Newest() int { return v.trace.newest() }
+func (v *Viewer) Newest() int { return v.trace.len - 1 }
 
 // Len returns the number of steps, with those that are no longer kept. It is 0 until the cluster has started.
 func (v *Viewer) Len() int { return v.trace.len }
@@ -45,16 +45,16 @@ func (v *Viewer) SetState(s cmdrunner.State) { v.state = s }
 func (v *Viewer) GoTo(step int) { v.at = step }
 
 // Step returns step number i of the current branch, or the oldest step if i is less.
-func (v *Viewer) Step(i int) *view.Step { return v.trace.step(i) }
+func (v *Viewer) Step(i int) *view.Step { return v.trace.kept.Step(i) }
 
 // State returns the state of the session after the last command.
 func (v *Viewer) State() cmdrunner.State { return v.state }
 
 // Past reports whether the screen shows an older step than the newest.
-func (v *Viewer) Past() bool { return v.at < v.trace.newest() }
+func (v *Viewer) Past() bool { return v.at < v.Newest() }
 
 // View returns the cluster after the shown step.
-func (v *Viewer) View() *view.View { return &v.trace.step(v.at).View }
+func (v *Viewer) View() *view.View { return &v.Step(v.at).View }
 
 // Recorded reports whether the screen shows the recording of a real cluster.
 func (v *Viewer) Recorded() bool { return v.report != nil }
@@ -102,7 +102,7 @@ func (v *Viewer) Grow(lab *cluster.Lab, steps int) {
 		v.trace.len = v.trace.kept.Len() // the lab has dropped all of these steps
 	}
 	v.at = max(v.at, v.trace.oldest)
-	v.forget(v.trace.oldest, v.trace.newest())
+	v.forget(v.trace.oldest, v.Newest())
 	v.summary.Grow(lab, v.trace.len)
 	if v.found != nil {
 		v.tops[frame.EventsPane] -= v.found.Drop(v.trace.oldest)
@@ -119,12 +119,6 @@ type trace struct {
 	kept        *history.Kept
 	oldest, len int
 }
-
-// step returns step number i, or the oldest step if i is less.
-func (t *trace) step(i int) *view.Step { return t.kept.Step(i) }
-
-// newest returns the number of the newest step, -1 if there is none.
-func (t *trace) newest() int { return t.len - 1 }
 
 // tickCache keeps the last summary, because an update asks for it several times.
 type tickCache struct {
