@@ -178,6 +178,12 @@ func (s *Row) Explain(text string) {
 	s.status.Explains, s.status.Note = true, strings.ReplaceAll(text, "。 ", "。")
 }
 
+// ShowExplanation is Explain without the last command.
+func (s *Row) ShowExplanation(text string) {
+	s.Clear()
+	s.Explain(text)
+}
+
 // DropExplanation removes an explanation, because it is about another step.
 func (s *Row) DropExplanation() {
 	if s.status.Explains {

@@ -216,8 +216,7 @@ func (d *Tool) showFiles(m *screen.Model) {
 		m.Viewer.SelectNode(id)
 		m.ShowView(frame.DiskPage)
 		d.walk = lineWalk{lab: d.tour.lab, node: id, line: line, isOpen: true, returns: true}
-		m.Status.Clear()
-		m.Status.Explain(d.tourCaption(m))
+		m.Status.ShowExplanation(d.tourCaption(m))
 	})
 }
 

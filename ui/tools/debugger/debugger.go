@@ -79,9 +79,6 @@ func (d *Tool) takesKey(m *screen.Model, in screen.Input) bool {
 	return in.Again != nil && d.returnsBefore(m, line, in.Again)
 }
 
-// Ran notes a change to the branch of the last tour.
-func (d *Tool) Ran(m *screen.Model, out screen.Outcome) { d.noteChangeOfTour(m, out.BranchesBefore) }
-
 // Leave leaves a visible walk.
 func (d *Tool) Leave(m *screen.Model) bool {
 	if d.shownWalk(m) == nil {

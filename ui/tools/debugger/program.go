@@ -157,8 +157,7 @@ func (p *programMode) noteEdit(m *screen.Model, lab *cluster.Lab, file string) {
 	p.edited, p.editedLab = file, lab
 	showsFailedBuild := m.Status.Current().Error && m.Status.Current().Line == screen.RebuildLine
 	if isNews && !m.Busy() && !showsFailedBuild {
-		m.Status.Clear()
-		m.Status.Explain(m.F("%s has changed. The command :%s builds the program again, and repeats your commands.", file, screen.RebuildLine))
+		m.Status.ShowExplanation(m.F("%s has changed. The command :%s builds the program again, and repeats your commands.", file, screen.RebuildLine))
 	}
 }
 

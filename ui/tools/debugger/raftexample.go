@@ -128,8 +128,7 @@ func fillUntilSnapshot(m *screen.Model, id view.NodeID) {
 		entries := entriesToFill(m)
 		m.Viewer.ShowTicks(false)
 		m.Viewer.SelectNode(id)
-		m.Status.Clear()
-		m.Status.Explain(subject.Sentences(
+		m.Status.ShowExplanation(subject.Sentences(
 			m.F("raftexample needs %d entries for a snapshot, so raftviz has proposed no-op entries.", entries),
 			m.F("The log of %v now begins at index %d.", id, m.Viewer.View().Node(id).Log.First()),
 			m.F("%s shows the lines.", m.Keys.Of(keyaction.NextLine))))

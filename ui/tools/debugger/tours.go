@@ -48,9 +48,6 @@ type tourRun struct {
 	at, end int
 }
 
-// close ends the tour. Its cluster stays.
-func (r *tourRun) close() { *r = tourRun{} }
-
 // ToursTitle is the heading of the tours.
 const ToursTitle say.Word = "tours of raftexample"
 
@@ -110,15 +107,15 @@ func (d *Tool) linesToNameTour(m *screen.Model) (lines []string) {
 	return append(lines, "rename-branch "+m.Viewer.State().Branch.Name+" "+name)
 }
 
-// noteChangeOfTour makes the branch of the last tour the user's own, if a command has changed it.
-func (d *Tool) noteChangeOfTour(m *screen.Model, before []session.Branch) {
+// Ran makes the branch of the last tour the user's own, if a command has changed it.
+func (d *Tool) Ran(m *screen.Model, out screen.Outcome) {
 	newestIn := func(branches []session.Branch) int {
 		if i := slices.IndexFunc(branches, func(b session.Branch) bool { return b.Name == d.tourBranch }); i >= 0 {
 			return branches[i].Newest
 		}
 		return -1
 	}
-	if d.tourBranch != "" && newestIn(before) != newestIn(m.Viewer.State().Branches) {
+	if d.tourBranch != "" && newestIn(out.BranchesBefore) != newestIn(m.Viewer.State().Branches) {
 		d.tourBranch = ""
 	}
 }
@@ -187,17 +184,15 @@ func (d *Tool) leaveTour(m *screen.Model) {
 		d.finishTour(m)
 		return
 	}
-	m.Status.Clear()
-	m.Status.Explain(warning)
+	m.Status.ShowExplanation(warning)
 }
 
 // finishTour ends the tour, and shows its last step.
 func (d *Tool) finishTour(m *screen.Model) {
 	next := d.tour.next
-	d.tour.close()
+	d.tour = tourRun{} // its cluster stays
 	d.returnToNewest(m, func(m *screen.Model) {
-		m.Status.Clear()
-		m.Status.Explain(subject.Sentences(m.T("The tour has ended."), next(m), m.F(":%s has six tours.", screen.ExamplesMenu)))
+		m.Status.ShowExplanation(subject.Sentences(m.T("The tour has ended."), next(m), m.F(":%s has six tours.", screen.ExamplesMenu)))
 	})
 }
 

@@ -179,8 +179,7 @@ func (d *Tool) leaveWalk(m *screen.Model) {
 		d.returnToNewest(m, func(m *screen.Model) { m.Tell(m.Viewer.At()) })
 		return
 	}
-	m.Status.Clear()
-	m.Status.Explain(m.F("This is the loop after all lines of step %d. Press %s to return to the walk.", m.Viewer.At(), m.Keys.Of(keyaction.NextLine)))
+	m.Status.ShowExplanation(m.F("This is the loop after all lines of step %d. Press %s to return to the walk.", m.Viewer.At(), m.Keys.Of(keyaction.NextLine)))
 }
 
 // beginning returns the place at which a walk begins: where it was closed, or at what the user has just caused. A node that works

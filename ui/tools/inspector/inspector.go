@@ -40,7 +40,9 @@ func (Tool) Inspect(m *screen.Model, item frame.Item) bool {
 		screen.ToggleFolds(m)
 	case inspectReady(m):
 	default:
-		openInspector(m)
+		if about := describe(m); about != nil {
+			ShowDescription(m, about)
+		}
 	}
 	return true
 }
@@ -69,12 +71,6 @@ func inspectedItem(m *screen.Model, f *frame.Frame) frame.Item {
 		return cmp.Or(readytable.Shown(f), node)
 	}
 	return item
-}
-
-func openInspector(m *screen.Model) {
-	if about := describe(m); about != nil {
-		ShowDescription(m, about)
-	}
 }
 
 // ShowDescription opens the dialog for a description.

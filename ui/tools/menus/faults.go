@@ -212,12 +212,11 @@ func (p *snapshotPlan) showNeed(m *screen.Model) {
 	}
 	m.Viewer.ShowTicks(false)
 	m.Viewer.PinNode(0)
-	m.Status.Clear()
 	lack := m.F("%v was down and lacks entry %d (missed=1).", p.follower, p.index)
 	if m.Viewer.RunsExample() { // its plan has no such put
 		lack = m.F("%v was down and lacks entry %d.", p.follower, p.index)
 	}
-	m.Status.Explain(subject.Sentences(lack,
+	m.Status.ShowExplanation(subject.Sentences(lack,
 		m.F("%v has compacted it, so it sends a snapshot.", m.Viewer.Selected()),
 		m.F("Press %s for the next Ready, or %s to undo all this.", m.Keys.Of(keyaction.NextReady), m.Keys.Of(keyaction.Undo))))
 }

@@ -38,13 +38,15 @@ func (Tool) Reported(m *screen.Model, out screen.Outcome, p *screen.Pager) {
 	switch output := out.Output.(type) {
 	case *can.Way:
 		m.Pause() // the script begins at the shown step
-		m.Overlay = &wayPager{p, output}
+		does := func() string { return m.Within("key", "play it on a branch") }
+		m.Overlay = &offerPager{p, keyaction.Play, does, func(m *screen.Model) { playWay(m, output) }}
 	case *session.Rerun:
 		m.Pause()
 		addCharts(m, p, tickbox.Compare(output.Runs[:]...))
 	case *session.Seeds:
 		m.Pause() // further steps would be a part of the opened run
-		m.Overlay = &seedsPager{p, output.OpenWorst}
+		does := func() string { return m.Within("key", "open the worst run") }
+		m.Overlay = &offerPager{p, keyaction.Inspect, does, func(m *screen.Model) { m.Run(output.OpenWorst) }}
 	}
 }
 
@@ -88,37 +90,40 @@ func showAnswer(m *screen.Model, text string) {
 	}
 }
 
-// wayPager shows the script that the command "can" has found. The key that plays a cluster plays the script.
-type wayPager struct {
+// offerPager is a pager with one further key, which closes it and acts on its text.
+type offerPager struct {
 	*screen.Pager
-	way *can.Way
+	key keyaction.ID
+	// does returns the words of the key's hint, in the present language.
+	does func() string
+	act  screen.Action
 }
 
-func (p *wayPager) Press(m *screen.Model, k tea.KeyMsg) {
-	if p.Searching() || m.Keys.ActionIn(screen.OnMain, k) != keyaction.Play {
+func (p *offerPager) Press(m *screen.Model, k tea.KeyMsg) {
+	if p.Searching() || m.Keys.ActionIn(screen.OnMain, k) != p.key {
 		p.Pager.Press(m, k)
 		return
 	}
 	m.Overlay = nil
-	if !m.Status.Refuse(screen.WhyBusy(m)) {
-		p.play(m, slices.Concat([]string{fmt.Sprintf("goto %d", p.way.From), "fork"}, p.way.Script))
+	p.act(m)
+}
+
+func (p *offerPager) Show(m *screen.Model, f *frame.Frame) {
+	p.Pager.Show(m, f)
+	if !p.Searching() {
+		f.Dialog.Keys = slices.Insert(f.Dialog.Keys, 0, m.Keys.HintFor(p.key, p.does()))
 	}
 }
 
-func (p *wayPager) Show(m *screen.Model, f *frame.Frame) {
-	if p.Pager.Show(m, f); p.Searching() {
+// playWay runs the script that the command "can" has found on a new branch, and then shows its steps one by one.
+func playWay(m *screen.Model, way *can.Way) {
+	if m.Status.Refuse(screen.WhyBusy(m)) {
 		return
 	}
-	play := m.Keys.HintFor(keyaction.Play, m.Within("key", "play it on a branch"))
-	f.Dialog.Keys = slices.Insert(f.Dialog.Keys, 0, play)
-}
-
-// play runs the lines, and then shows their steps one by one.
-func (p *wayPager) play(m *screen.Model, lines []string) {
-	m.RunThrough(lines, func() {
+	m.RunThrough(slices.Concat([]string{fmt.Sprintf("goto %d", way.From), "fork"}, way.Script), func() {
 		m.Finding.PlayRun(m, &screen.FoundRun{
-			Lab: m.Viewer.Lab(), Begin: p.way.From, End: m.Viewer.At(),
-			Opening: m.T("The script plays on a new branch."), Result: m.F("Now %s holds", p.way.Condition),
+			Lab: m.Viewer.Lab(), Begin: way.From, End: m.Viewer.At(),
+			Opening: m.T("The script plays on a new branch."), Result: m.F("Now %s holds", way.Condition),
 		})
 	})
 }
@@ -133,27 +138,4 @@ func addCharts(m *screen.Model, p *screen.Pager, charts *tickbox.Comparison) {
 		}
 		return lines
 	}
-}
-
-// seedsPager shows the totals of many seeds. enter runs the command that opens the worst one.
-type seedsPager struct {
-	*screen.Pager
-	openWorst string
-}
-
-func (p *seedsPager) Press(m *screen.Model, k tea.KeyMsg) {
-	if p.Searching() || m.Keys.ActionIn(screen.OnMain, k) != keyaction.Inspect {
-		p.Pager.Press(m, k)
-		return
-	}
-	m.Overlay = nil
-	m.Run(p.openWorst)
-}
-
-func (p *seedsPager) Show(m *screen.Model, f *frame.Frame) {
-	if p.Pager.Show(m, f); p.Searching() {
-		return
-	}
-	open := m.Keys.HintFor(keyaction.Inspect, m.Within("key", "open the worst run"))
-	f.Dialog.Keys = slices.Insert(f.Dialog.Keys, 0, open)
 }
