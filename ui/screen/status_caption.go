@@ -35,15 +35,9 @@ func (cs *captions) arrival(m *Model) subject.Arrival {
 // caption returns the caption of the subject. v has what the mode adds.
 func (cs *captions) caption(m *Model, v subject.Voice) subject.Caption {
 	v.Language, v.Arrival, v.UnpinKey = m.Language, cs.arrival(m), m.Keys.Of(keyaction.FollowNode)
-	v.Room = captionRoom(m.Width)
+	const rows, lostColumns = 2, 15 // the rows lose some columns to their margins, and to the break between them
+	v.Room = rows*m.Width - lostColumns
 	return m.Viewer.Situation().Subject().Caption(v)
-}
-
-// captionRoom returns the columns of a caption on a screen of that width. It has two rows, which lose some to their margins
-// and to the break between them.
-func captionRoom(width int) int {
-	const rows, lostColumns = 2, 15
-	return rows*width - lostColumns
 }
 
 // showCaption shows a caption, and then an advice, which can be "".

@@ -27,13 +27,6 @@ func (pb *Playback) PlayRecorded(m *Model) {
 	pb.scheduleSteps(m)
 }
 
-// EndReplay stops a player that has begun with recorded steps, if none of them is left.
-func (pb *Playback) EndReplay(m *Model) {
-	if pb.On() && pb.Replays() && !m.Viewer.Past() {
-		m.Pause()
-	}
-}
-
 // scheduleSteps starts a timer for the next steps if the player is on.
 func (pb *Playback) scheduleSteps(m *Model) {
 	if !pb.On() {
