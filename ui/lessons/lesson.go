@@ -326,7 +326,7 @@ func (l *lessonMode) arrive(m *screen.Model, p lessonstate.Position) {
 func (l *lessonMode) runLines(m *screen.Model, lines []script.Line, printed []string, then func()) {
 	w := l.walk
 	if len(lines) == 0 {
-		if err := w.Reached(here(m), shownView(m), printed); err != nil {
+		if err := w.Reached(here(m), m.Viewer.View(), printed); err != nil {
 			m.Status.ShowError(m.Say(err))
 		}
 		then()
@@ -440,6 +440,3 @@ func (l *lessonMode) saveProgress(m *screen.Model) {
 func here(m *screen.Model) lessonstate.Location {
 	return lessonstate.Location{Branch: m.Viewer.State().Branch.Name, At: m.Viewer.At()}
 }
-
-// shownView returns the cluster after the shown step.
-func shownView(m *screen.Model) *view.View { return &m.Viewer.Step(m.Viewer.At()).View }

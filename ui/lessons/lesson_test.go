@@ -261,8 +261,8 @@ func TestALessonRunsEachStepOnlyOnce(t *testing.T) {
 		s.Press("backspace")
 		s.at(p.step, p.ran)
 	}
-	if s.M.Viewer.At() != 0 || shownView(s.M).Leader() != 0 {
-		t.Errorf("at the beginning of the lesson, the screen shows step %d with the leader n%d, want step 0 without a leader", s.M.Viewer.At(), shownView(s.M).Leader())
+	if s.M.Viewer.At() != 0 || s.M.Viewer.View().Leader() != 0 {
+		t.Errorf("at the beginning of the lesson, the screen shows step %d with the leader n%d, want step 0 without a leader", s.M.Viewer.At(), s.M.Viewer.View().Leader())
 	}
 	s.Press("backspace")
 	s.Status("", "this is the first step")
@@ -303,7 +303,7 @@ func TestTheReaderReturnsFromFreePlay(t *testing.T) {
 	}
 	s.Press("L", " ", " ", " ")
 	s.at(3, true)
-	if v, _ := shownView(s.M).Node(1).KV.Get("mine"); v != "" {
+	if v, _ := s.M.Viewer.View().Node(1).KV.Get("mine"); v != "" {
 		t.Error("after free play, the lesson has the key that the reader has put")
 	}
 	s.Press("q")
@@ -320,7 +320,7 @@ func TestTheReaderGoesToAStepOfTheMenu(t *testing.T) {
 	}
 	s.Press("L", "down", "down", "enter")
 	s.at(3, false)
-	if shownView(s.M).Leader() != 3 {
+	if s.M.Viewer.View().Leader() != 3 {
 		t.Error("the commands of the steps before have not run")
 	}
 	s.Press("L", "up", "up", "enter")
@@ -382,7 +382,7 @@ func TestAnUnexpectedViolationStopsALesson(t *testing.T) {
 	s := openLesson(t, 120, 40, strings.Replace(small, "until leader != 0\nshow messages", violating, 1))
 	s.Press(" ")
 	if !s.M.Away() || !strings.HasPrefix(s.M.Status.Current().Note, "small.md:") || !strings.Contains(s.M.Status.Current().Note, "is violated") {
-		t.Errorf("the violations %v do not stop the lesson: free play %v, status %+v", shownView(s.M).Violations, s.M.Away(), s.M.Status.Current())
+		t.Errorf("the violations %v do not stop the lesson: free play %v, status %+v", s.M.Viewer.View().Violations, s.M.Away(), s.M.Status.Current())
 	}
 	expected := openLesson(t, 120, 40, strings.Replace(small, "until leader != 0\nshow messages", violating+"\nsettle\nsettle\nviolated state-machine-safety\nviolated durability", 1))
 	expected.Press(" ")
@@ -584,7 +584,7 @@ func TestAQuestionIsAskedAboveItsSituation(t *testing.T) {
 	s := openLesson(t, 80, 24, strings.Replace(small, "until leader != 0", "crash 1\n---\nuntil leader != 0", 1))
 	for range 2 {
 		s.at(1, false)
-		if v := shownView(s.M); v.Node(1).Up || v.Leader() != 0 {
+		if v := s.M.Viewer.View(); v.Node(1).Up || v.Leader() != 0 {
 			t.Fatalf("want n1 down, and no leader yet:\n%s", s.M.View())
 		}
 		s.Shows("▶ until leader != 0", "< > views")

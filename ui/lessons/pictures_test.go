@@ -65,7 +65,7 @@ func (s *lessonScreen) checkStep(i int) {
 	s.checkNothingIsCutOff()
 	s.checkSubjectIsDrawn()
 	framed := s.M.Frame().Selected
-	wasLeader := shownView(s.M).Leader() == framed
+	wasLeader := s.M.Viewer.View().Leader() == framed
 	if step.Question != nil {
 		s.checkNamedEntriesAreShown(step)
 		s.checkNothingPointsAtTheAnswer()
@@ -171,7 +171,7 @@ func (s *lessonScreen) checkNamedEntriesAreShown(step *walkthrough.Step) {
 	picture := strings.Join(strings.Split(s.M.View(), "\n")[room.Y+room.H:frame.FullHeight-2], "\n")
 	for _, found := range namedEntry.FindAllStringSubmatch(text, -1) {
 		index, _ := strconv.ParseUint(found[1], 10, 64)
-		exists := slices.ContainsFunc(shownView(s.M).Nodes, func(n *view.Node) bool { return n.Log.Entry(index) != nil })
+		exists := slices.ContainsFunc(s.M.Viewer.View().Nodes, func(n *view.Node) bool { return n.Log.Entry(index) != nil })
 		shown := `(\d/|(commit|ack|at|snapshotter|entry|up to|条目|提交|索引|确认|到|截至) +)` + found[1] + `\b`
 		switch s.M.Frame().Page {
 		case frame.LogsPage:

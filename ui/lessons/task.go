@@ -133,7 +133,7 @@ func (l *lessonMode) hint(m *screen.Model) {
 
 // nextHintOfAuthor returns the first hint that the reader has not asked for and still needs, -1 for none. There must be a task.
 func (r *reader) nextHintOfAuthor(m *screen.Model) int {
-	for i, isNeeded := range r.walk.Task().NeededHints(shownView(m)) {
+	for i, isNeeded := range r.walk.Task().NeededHints(m.Viewer.View()) {
 		if isNeeded && i >= r.walk.Attempt.Hints {
 			return i
 		}

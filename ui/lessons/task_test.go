@@ -104,8 +104,8 @@ func TestTheScriptOfCanPlaysOutsideTheTask(t *testing.T) {
 	s := openLesson(t, 80, 24, withTask)
 	s.Do("can leader == 2")
 	s.Press("P", "}")
-	if shownView(s.M).Leader() != 2 || s.bestMoves() != 0 {
-		t.Errorf("the leader is %v, and the progress has %d moves", shownView(s.M).Leader(), s.bestMoves())
+	if s.M.Viewer.View().Leader() != 2 || s.bestMoves() != 0 {
+		t.Errorf("the leader is %v, and the progress has %d moves", s.M.Viewer.View().Leader(), s.bestMoves())
 	}
 }
 

@@ -27,7 +27,7 @@ func TestEachHintOfTheCourseIsNeededAtFirst(t *testing.T) {
 	t.Parallel()
 	for _, l := range labtest.Sample(walkthrough.Own("en").All(), 6) {
 		for _, step := range l.Tasks() {
-			needed := l.Steps[step].Task.NeededHints(shownView(openTask(t, l, step).M))
+			needed := l.Steps[step].Task.NeededHints(openTask(t, l, step).M.Viewer.View())
 			if i := slices.Index(needed, false); i >= 0 {
 				t.Errorf("%s, step %d: the condition of hint %d holds before the first move", l.Name, step+1, i+1)
 			}

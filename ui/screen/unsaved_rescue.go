@@ -15,7 +15,7 @@ import (
 // This file saves the user's work if the program ends without asking them: after ctrl-c, a signal or a panic. Later runs
 // offer these sessions.
 
-// rescueBranch saves the unsaved branches of each screen, and writes a line about each to out. The program must have ended.
+// rescue saves the unsaved branches of each screen, and writes a line about each to out. The program must have ended.
 func (s *Screens) rescue(out io.Writer) {
 	if InPage {
 		return

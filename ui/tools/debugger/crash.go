@@ -29,7 +29,7 @@ type crashOrigin struct {
 
 // isOnSelected reports whether a line is the command with this name for the selected node, without further arguments.
 func isOnSelected(m *screen.Model, line command.Line, name string) bool {
-	c, err := parseWithNames(m, line)
+	c, err := m.ReadWithNames(line.Text).Command()
 	if err == nil {
 		c, err = c.ResolveRoles(m.Viewer.View())
 	}

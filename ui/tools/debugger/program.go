@@ -231,8 +231,3 @@ func troubleSince(m *screen.Model, first int) (id view.NodeID, text string) {
 	}
 	return 0, ""
 }
-
-// parseWithNames returns the command of a line that can have the names of the shown members.
-func parseWithNames(m *screen.Model, line command.Line) (command.Command, error) {
-	return (&command.Parser{View: m.Viewer.View()}).Parse(line.Text)
-}

@@ -108,7 +108,7 @@ func fillsForSnapshot(m *screen.Model, line command.Line) bool {
 	if !m.Viewer.RunsExample() || !line.Spec.Does(command.TakesSnapshot) {
 		return false
 	}
-	c, err := parseWithNames(m, line)
+	c, err := m.ReadWithNames(line.Text).Command()
 	if err != nil || c.Args.Node("N") == 0 {
 		return false
 	}
