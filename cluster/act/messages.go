@@ -8,7 +8,6 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/network"
 	"raftviz/cluster/say"
 	"raftviz/cluster/sim"
 	"raftviz/cluster/view"
@@ -185,6 +184,6 @@ func ReportSnapshot(c *sim.Cluster, link view.Link, status raft.SnapshotStatus) 
 	if err := cmp.Or(err, Known(c, "report-snapshot", link.To)); err != nil {
 		return err
 	}
-	c.Log.Emit(view.Event{Kind: view.SnapshotReported, Node: link.From, Peer: link.To, Reason: network.SayStatus(status)})
+	c.Log.Emit(view.Event{Kind: view.SnapshotReported, Node: link.From, Peer: link.To, Reason: view.SaySnapshotStatus(status == raft.SnapshotFailure)})
 	return c.Host.Done(from, from.Node.ReportSnapshot(link.To, status), view.Step{Kind: view.KindControl})
 }

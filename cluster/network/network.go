@@ -202,11 +202,3 @@ type Report struct {
 	Snapshot   bool
 	Status     raft.SnapshotStatus
 }
-
-// SayStatus says whether a snapshot has arrived.
-func SayStatus(status raft.SnapshotStatus) *say.Text {
-	if status == raft.SnapshotFailure {
-		return say.New("failed")
-	}
-	return say.New("arrived")
-}

@@ -5,6 +5,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/explore"
 	"raftviz/cluster/explore/can"
 	"raftviz/cluster/say"
 )
@@ -24,7 +25,7 @@ func (s *Session) can(b *branch, a command.Args) (say.Sayer, error) {
 	if err != nil {
 		return nil, say.Errorf("%s: %w", "can", err)
 	}
-	return answer.Output(q, s.View(), b.lab), nil
+	return explore.SayAnswer(answer, q, s.View(), b.lab), nil
 }
 
 // Ask searches from the shown step. It sets q.Start, q.StartTry and q.Progress. The function that Progress has set gets

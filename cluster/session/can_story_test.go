@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftviz/cluster/explore/can"
+	"raftviz/cluster/explore"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 )
@@ -13,7 +13,7 @@ import (
 func tell(t *testing.T, setup, question string) string {
 	t.Helper()
 	output, err := newSession(t, labtest.Lines(setup)...).Do(question)
-	if _, isWay := output.(*can.Way); err != nil || !isWay {
+	if _, isWay := output.(*explore.Way); err != nil || !isWay {
 		t.Fatalf("%s: the answer is %v, and the error %v", question, output, err)
 	}
 	return strings.Join(strings.Fields(say.English(output)), " ")

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"raftviz/cluster"
-	"raftviz/cluster/explore/can"
+	"raftviz/cluster/explore"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 )
@@ -44,7 +44,7 @@ func ask(t *testing.T, setup []string, question string) []string {
 	if after, _ := s.Saved(); err != nil || after != before || len(s.Branches()) != 1 {
 		t.Fatalf("%s: the error is %v, and the session is\n%s", question, err, after)
 	}
-	way, found := output.(*can.Way)
+	way, found := output.(*explore.Way)
 	if !found && strings.HasPrefix(say.English(output), "no: ") {
 		return []string{"no"}
 	}

@@ -9,6 +9,7 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/condition"
+	"raftviz/cluster/explore"
 	"raftviz/cluster/explore/can"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
@@ -260,7 +261,7 @@ func BenchmarkProof(b *testing.B) {
 func TestNotFoundSaysWhatMayHaveHiddenTheWay(t *testing.T) {
 	s := newSession(t, "cluster", "given 1 log=1,1,2,2", "given 2 log=1,1")
 	const want = "No try has elected a leader up to term 2"
-	if got := say.English(can.Answer{Tries: 1}.Output(can.Question{}, s.View(), s.Lab())); !strings.Contains(got, want) {
+	if got := say.English(explore.SayAnswer(can.Answer{Tries: 1}, can.Question{}, s.View(), s.Lab())); !strings.Contains(got, want) {
 		t.Errorf("the answer is\n%s\nwant %q", got, want)
 	}
 }
@@ -268,7 +269,7 @@ func TestNotFoundSaysWhatMayHaveHiddenTheWay(t *testing.T) {
 func TestNotFoundNamesOnlyASettingThatIsMissing(t *testing.T) {
 	for setup, isNamed := range map[string]bool{"cluster": true, "cluster msgsize=0": false} {
 		s := newSession(t, setup, "violate commit-old-term")
-		if got := say.English(can.Answer{Tries: 1}.Output(can.Question{}, s.View(), s.Lab())); strings.Contains(got, "msgsize=0") != isNamed {
+		if got := say.English(explore.SayAnswer(can.Answer{Tries: 1}, can.Question{}, s.View(), s.Lab())); strings.Contains(got, "msgsize=0") != isNamed {
 			t.Errorf("%s: the answer is\n%s", setup, got)
 		}
 	}

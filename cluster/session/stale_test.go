@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftviz/cluster/explore/can"
+	"raftviz/cluster/explore"
 )
 
 func TestGotStaleHoldsFromTheFirstStaleGetOn(t *testing.T) {
@@ -34,7 +34,7 @@ func TestCanFindsAStaleGet(t *testing.T) {
 			t.Errorf("the error is %v, want the name", err)
 		}
 		output, err := s.Do("can gotStale")
-		way, ok := output.(*can.Way)
+		way, ok := output.(*explore.Way)
 		if !ok {
 			t.Fatalf("got %v, %v", output, err)
 		}

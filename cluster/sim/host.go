@@ -150,7 +150,7 @@ func (h *Host) PassReport(m *Member, r network.Report) {
 // passSnapshotReport reports the status of a MsgSnap to the raft of its sender, unless the node
 // breaks rule.NoReportSnapshot.
 func (h *Host) passSnapshotReport(from *Member, peer view.NodeID, status raft.SnapshotStatus) {
-	how := network.SayStatus(status)
+	how := view.SaySnapshotStatus(status == raft.SnapshotFailure)
 	if from.Broken.Has(rule.NoReportSnapshot) {
 		what := say.New("tell raft that its snapshot to %v %s", peer, how)
 		h.log.Emit(view.Event{Kind: view.Omitted, Node: from.ID, Peer: peer, Subject: rule.NoReportSnapshot, Reason: what})

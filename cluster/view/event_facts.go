@@ -228,3 +228,24 @@ func (e *Event) EndsAnsweredPut() bool {
 	}
 	return e.Subject.(*Request).NoWait
 }
+
+// SayCrashLoss says what a node that is down has lost since the state before. damaged is set if its files are damaged.
+func SayCrashLoss(before, now *Node, damaged bool) *say.Text {
+	switch {
+	case damaged:
+		return say.New("its files are damaged")
+	case now.Unknown.Has(FactLog):
+		return say.New("its next start shows what it has kept")
+	case now.Kind == SteppedProgram && Loss(before, now.Remains(false)) == nil: // its own data is unknown
+		return say.New("its files have its whole log and its HardState")
+	}
+	return SayLoss(before, now.Remains(false))
+}
+
+// SaySnapshotStatus is the Reason of a SnapshotReported event.
+func SaySnapshotStatus(hasFailed bool) *say.Text {
+	if hasFailed {
+		return say.New("failed")
+	}
+	return say.New("arrived")
+}

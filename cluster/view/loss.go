@@ -53,19 +53,6 @@ func (n *Node) Remains(power bool) *Remains {
 
 var nothingLost = say.New("nothing is lost")
 
-// SayCrashLoss says what a node that is down has lost since the state before. damaged is set if its files are damaged.
-func SayCrashLoss(before, now *Node, damaged bool) *say.Text {
-	switch {
-	case damaged:
-		return say.New("its files are damaged")
-	case now.Unknown.Has(FactLog):
-		return say.New("its next start shows what it has kept")
-	case now.Kind == SteppedProgram && Loss(before, now.Remains(false)) == nil: // its own data is unknown
-		return say.New("its files have its whole log and its HardState")
-	}
-	return SayLoss(before, now.Remains(false))
-}
-
 // SayLoss is Loss as a clause, for the Subject of a Crashed event.
 func SayLoss(before *Node, after *Remains) *say.Text {
 	if loss := Loss(before, after); loss != nil {

@@ -11,7 +11,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/condition"
-	"raftviz/cluster/explore/can"
+	"raftviz/cluster/explore"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -146,7 +146,7 @@ func askForWay(m *moment, asked string) {
 		return nil
 	})
 	output, _ := b.session.Do(asked)
-	found, ok := output.(*can.Way)
+	found, ok := output.(*explore.Way)
 	if !ok {
 		return
 	}

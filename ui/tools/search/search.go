@@ -9,7 +9,6 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/cluster/explore"
-	"raftviz/cluster/explore/can"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -36,7 +35,7 @@ func (Tool) Takes(m *screen.Model, in screen.Input) bool {
 // Reported adds to the dialog of "can", "rerun" or "seeds" the charts, or the key that shows the run.
 func (Tool) Reported(m *screen.Model, out screen.Outcome, p *screen.Pager) {
 	switch output := out.Output.(type) {
-	case *can.Way:
+	case *explore.Way:
 		m.Pause() // the script begins at the shown step
 		does := func() string { return m.Within("key", "play it on a branch") }
 		m.Overlay = &offerPager{p, keyaction.Play, does, func(m *screen.Model) { playWay(m, output) }}
@@ -116,7 +115,7 @@ func (p *offerPager) Show(m *screen.Model, f *frame.Frame) {
 }
 
 // playWay runs the script that the command "can" has found on a new branch, and then shows its steps one by one.
-func playWay(m *screen.Model, way *can.Way) {
+func playWay(m *screen.Model, way *explore.Way) {
 	if m.Status.Refuse(screen.WhyBusy(m)) {
 		return
 	}

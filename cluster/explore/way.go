@@ -1,4 +1,4 @@
-package can
+package explore
 
 import (
 	"fmt"
@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/explore/can"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -21,8 +22,8 @@ type Way struct {
 	Script    []string
 }
 
-// Output returns the output of the command "can" for a question about a step of a lab.
-func (answer Answer) Output(q Question, from *view.View, lab *cluster.Lab) say.Sayer {
+// SayAnswer returns the output of the command "can" for a question about a step of a lab.
+func SayAnswer(answer can.Answer, q can.Question, from *view.View, lab *cluster.Lab) say.Sayer {
 	switch {
 	case answer.Tries == 0 && answer.Found:
 		return say.Line("yes: the condition holds at this step")
@@ -47,7 +48,7 @@ func (answer Answer) Output(q Question, from *view.View, lab *cluster.Lab) say.S
 }
 
 // notFound returns the output of a search that has given up.
-func notFound(answer Answer, from *view.View, lab *cluster.Lab) say.Sayer {
+func notFound(answer can.Answer, from *view.View, lab *cluster.Lab) say.Sayer {
 	givenTerm, present := lab.Given().LastTerm(), strings.Fields(command.Setup(lab.Settings()).Full())
 	isMissing := func(setting string) bool { return !slices.Contains(present, setting) }
 	var l say.Lines
