@@ -36,8 +36,14 @@ import (
 // This file serves the nodes of the lab over HTTP. The requests of clients are command lines, as
 // if the user had typed them.
 
-// endpointPorts is another type in a page.
-type endpointPorts = endpoint.Ports
+// Tool is the REST API of one screen.
+type Tool struct {
+	screen.NoHooks
+	// ports take the requests of clients, nil for none.
+	ports endpoint.Ports
+	// usualHTTP is the address that a lab from the home screen prefers.
+	usualHTTP string
+}
 
 // Equip opens the ports for o.Nodes nodes. Node 1 has the port in
 // o.HTTP. The other nodes have the ports of raftexample, on the same host. If the port in o.HTTP

@@ -13,15 +13,6 @@ import (
 	"raftviz/ui/screen"
 )
 
-// Tool is the REST API of one screen.
-type Tool struct {
-	screen.NoHooks
-	// ports take the requests of clients, nil for none.
-	ports endpointPorts
-	// usualHTTP is the address that a lab from the home screen prefers.
-	usualHTTP string
-}
-
 // Show adds the line of curl, if a node has a REST API.
 func (*Tool) Show(m *screen.Model, f *frame.Frame) {
 	if t, ok := FindTarget(m); ok {
