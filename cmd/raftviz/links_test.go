@@ -86,7 +86,7 @@ func TestLinksInTheDocumentationHaveATarget(t *testing.T) {
 func TestFilesNamedInContributingExist(t *testing.T) {
 	path := regexp.MustCompile("`((?:cluster|cmd|docs|internal|kv|ui|walkthrough)/[\\w./-]+)`")
 	all := pages(t)
-	for _, page := range []string{"CONTRIBUTING.md", "docs/dev/architecture.md", "docs/dev/recipes.md", "docs/dev/releasing.md"} {
+	for _, page := range []string{"CONTRIBUTING.md", "docs/dev/architecture.md", "docs/dev/differences.md", "docs/dev/recipes.md", "docs/dev/releasing.md"} {
 		found := path.FindAllStringSubmatch(all["../../"+page], -1)
 		if len(found) == 0 {
 			t.Errorf("the test finds no path in %s", page)

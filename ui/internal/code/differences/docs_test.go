@@ -22,6 +22,7 @@ var chineseNames = map[string]string{
 	"no leader":                       "没有 leader",
 	"replayed removal":                "重放移除条目",
 	"message to a removed member":     "发给已移除成员的消息",
+	"kept store":                      "保留的 kvstore",
 	"snapshot in a MsgSnap":           "MsgSnap 中的快照",
 	"fsync after a received snapshot": "收到快照后的 fsync",
 	"compaction":                      "压缩",
@@ -41,23 +42,23 @@ func TestDocsHaveTheTable(t *testing.T) {
 		in          lang.Language
 		names       map[string]string
 	}{
-		{"loops.md", "| what | the small node | the lab |", SmallNode, 0, lang.English, nil},
-		{"raftexample.md", "| what | raftexample | the lab |", Raftexample, SmallNode, lang.English, nil},
-		{"raftexample.zh.md", "| 项目 | raftexample | 实验环境 |", Raftexample, 0, lang.Chinese, chineseNames},
+		{"differences.md", "| what | the small node | the lab |", SmallNode, 0, lang.English, nil},
+		{"differences.md", "| what | raftexample | the lab |", Raftexample, SmallNode, lang.English, nil},
+		{"differences.zh.md", "| 项目 | raftexample | 实验环境 |", Raftexample, 0, lang.Chinese, chineseNames},
 	} {
-		want := page.head + "\n|---|---|---|"
+		want := "\n|---|---|---|"
 		for _, r := range table {
 			if r.of&page.of != 0 && r.of&page.without == 0 {
 				want += fmt.Sprintf("\n| %s | %s | %s |", cmp.Or(page.names[r.name], r.name), page.in.Say(r.code), page.in.Say(r.lab))
 			}
 		}
-		file := "../../../../docs/" + page.file
-		before, rest, found := strings.Cut(string(must(os.ReadFile(file))), tableMark)
+		file := "../../../../docs/dev/" + page.file
+		before, rest, found := strings.Cut(string(must(os.ReadFile(file))), tableMark+page.head)
 		switch got, after, _ := strings.Cut(rest, "\n\n"); {
 		case found && *update:
-			write(t, file, before+tableMark+want+"\n\n"+after)
+			write(t, file, before+tableMark+page.head+want+"\n\n"+after)
 		case got != want:
-			t.Errorf("%s lacks the table; renew it with: %s", page.file, renew)
+			t.Errorf("%s lacks the table %q; renew it with: %s", page.file, page.head, renew)
 		}
 	}
 }

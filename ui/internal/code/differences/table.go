@@ -72,17 +72,17 @@ var table = []row{
 	{
 		name: "loop without Advance", of: SmallNode | Raftexample, matters: repeatsReady,
 		code: say.Word("This code would get no further Ready."),
-		lab:  say.Word("With skip-advance, or in a session of 0.16.0, the loop runs on RawNode, which does not wait for Advance."),
+		lab:  say.Word("With skip-advance, the loop runs on RawNode, which does not wait for Advance."),
 	},
 	{
 		name: "loop without Append", of: SmallNode | Raftexample, matters: stopsInAdvance,
 		code: say.Word("This code would not check the storage in Advance."),
-		lab:  say.Word("While a broken rule changes the loop, or in a session of 0.16.0, a node stops as soon as a stage lacks the result of another one."),
+		lab:  say.Word("While a broken rule changes the loop, a node stops as soon as a stage lacks the result of another one."),
 	},
 	{
 		name: "snapshot before publish", of: SmallNode | Raftexample, matters: snapshotsUnapplied,
 		code: say.Word("This code would snapshot only what is applied."),
-		lab:  say.Word("With snapshot-before-apply, or in a session of 0.16.0, the snapshot gets the last committed index of the Ready."),
+		lab:  say.Word("With snapshot-before-apply, the snapshot gets the last committed index of the Ready."),
 	},
 	{
 		name: "timeout", of: SmallNode, matters: waitsTooLong,
