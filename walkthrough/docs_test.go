@@ -42,7 +42,7 @@ func TestExampleInTheDocumentationIsCorrect(t *testing.T) {
 func TestDocumentationListsEveryLesson(t *testing.T) {
 	text := page(t, "teaching.md")
 	for _, l := range Own("en").All() {
-		row := fmt.Sprintf("\n| `%s` | %s | %d | %d | %s | ", l.Name, l.Title, l.Minutes, classMinutes(l), strings.Join(l.Needs, ", "))
+		row := fmt.Sprintf("\n| `%s` | %s | %d | %s | ", l.Name, l.Title, l.Minutes, strings.Join(l.Needs, ", "))
 		if !strings.Contains(text, row) {
 			t.Errorf("docs/teaching.md has no row that begins with %q", row[1:])
 		}

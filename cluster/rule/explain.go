@@ -117,7 +117,7 @@ var descriptions = [count]description{
 			"entry before raft commits it. But a single member is its own quorum: raft commits its entry at once, and one Ready asks both to " +
 			"save and to apply it. If the node applies the entry first, the client learns that the write is done. If the node then crashes before it " +
 			"saves the entry, the write is lost. etcd 3.5 had this bug: it passed the entries to its applier before it called Save " +
-			"(server/etcdserver/raft.go; etcd issue 14370). From raft 3.6 on, a node counts its own entry only at Advance, so it cannot lose that write.",
+			"(server/etcdserver/raft.go). From raft 3.6 on, a node counts its own entry only at Advance, so it cannot lose that write.",
 	},
 	ApplyBeforeCommit: {
 		name:    "apply-before-commit",
