@@ -18,7 +18,7 @@ type env struct {
 	Step       int       `expr:"step" doc:"the number of the last step"`
 	Leader     int       `expr:"leader" doc:"the leader with the highest term, or 0"`
 	Leaders    []int     `expr:"leaders" doc:"the numbers of all nodes in the role of a leader"`
-	Available  bool      `expr:"available" doc:"whether a leader can commit new entries now"`
+	Available  bool      `expr:"available" doc:"an estimate of whether a leader can commit, kept for stored files; check leader or the result of a put instead"`
 	Term       int       `expr:"term" doc:"the highest term of any node that is up"`
 	Messages   []message `expr:"messages" doc:"the messages in flight, oldest first"`
 	Violations []string  `expr:"violations" doc:"the names of the violated safety properties"`

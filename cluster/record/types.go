@@ -185,7 +185,7 @@ type View struct {
 	Tick       int         `json:"tick" doc:"the virtual clock, in ticks"`
 	Leader     ID          `json:"leader" doc:"the leader with the highest term, or 0"`
 	Term       uint64      `json:"term" doc:"the highest term of any node that is up"`
-	Available  bool        `json:"available" doc:"whether a leader can commit new entries now"`
+	Available  bool        `json:"available" doc:"an estimate of whether a leader can commit, kept for stored files; check leader or the result of a put instead"`
 	Nodes      []WholeNode `json:"nodes" doc:"all nodes that were ever started, in the order of their numbers"`
 	Names      view.Names  `json:"names,omitempty" doc:"the names of the members that have one, by number"`
 	Messages   []Message   `json:"messages" doc:"the messages in flight, oldest first"`
