@@ -22,7 +22,9 @@ const (
 
 // docsType is a type on the reference page.
 type docsType struct {
-	Name   string
+	Name string
+	// Base is the embedded type, whose fields are in its own table, or "".
+	Base   string
 	Fields []docsField
 }
 
@@ -40,34 +42,33 @@ func documented() []docsType {
 			continue
 		}
 		seen[t] = true
-		fields, structs := fieldsOf(t)
-		out = append(out, docsType{t.Name(), fields})
+		d, structs := describeType(t)
+		out = append(out, d)
 		queue = append(queue, structs...)
 	}
 	return out
 }
 
-// fieldsOf describes the fields of t, including those of embedded types. It also returns the struct types that the
-// fields contain.
-func fieldsOf(t reflect.Type) (fields []docsField, structs []reflect.Type) {
+// describeType describes t. It also returns the struct types that t embeds, and that its fields contain.
+func describeType(t reflect.Type) (d docsType, structs []reflect.Type) {
+	d.Name = t.Name()
 	for f := range t.Fields() {
 		if f.Anonymous {
-			more, types := fieldsOf(f.Type)
-			fields, structs = append(fields, more...), append(structs, types...)
+			d.Base, structs = f.Type.Name(), append(structs, f.Type)
 			continue
 		}
 		name, options, _ := strings.Cut(f.Tag.Get("json"), ",")
 		doc := f.Tag.Get("doc")
 		if options == "omitempty" {
-			doc += "; can be left out"
+			doc += "; optional"
 		}
 		kind, element := kindOf(f.Type)
 		if element != nil {
 			structs = append(structs, element)
 		}
-		fields = append(fields, docsField{name, kind, doc})
+		d.Fields = append(d.Fields, docsField{name, kind, doc})
 	}
-	return fields, structs
+	return d, structs
 }
 
 // kindOf returns the name of a Go type in JSON, and the struct type in it, nil for none.
@@ -83,7 +84,7 @@ func kindOf(t reflect.Type) (kind string, element reflect.Type) {
 	case reflect.Struct:
 		return "[" + t.Name() + "](#" + strings.ToLower(t.Name()) + ")", t
 	case reflect.Bool:
-		return "true or false", nil
+		return "boolean", nil
 	case reflect.String:
 		return "string", nil
 	}
@@ -101,7 +102,7 @@ func TestEveryFieldHasADoc(t *testing.T) {
 }
 
 func TestDocsAreFresh(t *testing.T) {
-	tmpl, err := template.ParseFiles("testdata/json.md.tmpl")
+	tmpl, err := template.New("json.md.tmpl").Funcs(template.FuncMap{"lower": strings.ToLower}).ParseFiles("testdata/json.md.tmpl")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -117,8 +117,15 @@ func (f nameFinder) commands(page string) {
 
 // jsonReference adds the fields of each type. It also finds those that an output leaves out.
 func (f nameFinder) jsonReference(page string) {
+	sections := map[string]string{}
 	for section := range strings.SplitSeq(page, "\n## ") {
 		title, _, _ := strings.Cut(section, "\n")
+		sections[title] = section
+	}
+	for title, section := range sections {
+		for _, base := range submatches(`^It has all fields of \[(\w+)\]`, section) {
+			section += "\n" + sections[base[1]]
+		}
 		for _, m := range submatches("^\\| `([\\w-]+)` \\|", section) {
 			f.add("json", title+"."+m[1])
 		}
