@@ -25,6 +25,13 @@ const (
 	renew = "go test ./cluster/command -run TestDocs -update"
 )
 
+// explainedValues are the values of arguments that the usage, the head of the page, or the help of WHICH explain.
+var explainedValues = []string{
+	"a word without a value", "nodes are 1-9", "nodes are 1-9, or all", "text; quote it if it has spaces",
+	"a path; quote it if it has spaces", "an expression, such as node(1).commit",
+	"a link has two different nodes, such as 1->2", "a condition, such as leader == 2", "#41, 1->3, ->3, 1->3 MsgApp, MsgApp or all",
+}
+
 // page returns the content of docs/commands.md, which is made from the command table.
 func page(t *testing.T) []byte {
 	t.Helper()
@@ -34,9 +41,25 @@ func page(t *testing.T) []byte {
 		// described leaves out the arguments that the usage and the head of the page explain.
 		"described": func(all []Param) []Param {
 			return slices.DeleteFunc(slices.Clone(all), func(p Param) bool {
-				return slices.Contains([]string{"a word without a value", "nodes are 1-9"}, fmt.Sprint(p.Allowed()))
+				return slices.Contains(explainedValues, fmt.Sprint(p.Allowed()))
 			})
 		},
+		// help prints the text about WHICH only for the first command that has it.
+		"help": func(s *Spec) string {
+			if s.Help == whichHelp && s.Name != "deliver" {
+				return "WHICH is as for [`deliver`](#deliver)."
+			}
+			return string(s.Help)
+		},
+		// examples leaves out an example that only repeats the usage.
+		"examples": func(s *Spec) []string {
+			if slices.Equal(s.Examples, []string{s.Usage()}) {
+				return nil
+			}
+			return s.Examples
+		},
+		// allowed leaves out what the usage shows of a flag.
+		"allowed": func(p Param) string { return strings.TrimSuffix(fmt.Sprint(p.Allowed()), " (a word without a value)") },
 		"sentence": func(word say.Word) string {
 			text := string(word)
 			_, n := utf8.DecodeRuneInString(text)
