@@ -55,6 +55,9 @@ func OpenDir(dir string) (*Course, error) {
 	return c, errors.Join(wrong...)
 }
 
+// IsFolder reports whether the course is from a folder. c can be nil.
+func (c *Course) IsFolder() bool { return c != nil && c.Introduction == nil }
+
 // All returns the introduction, if there is one, and the other lessons.
 func (c *Course) All() []*Lesson {
 	if c.Introduction == nil {
@@ -74,6 +77,25 @@ func (c *Course) Find(name string) *Lesson {
 		}
 	}
 	return nil
+}
+
+// FindNamed returns the lesson with a name such as "ready" or "03-ready", or with this path. It returns nil for none.
+func (c *Course) FindNamed(name string) *Lesson {
+	path, _ := filepath.Abs(name)
+	for _, l := range c.Lessons {
+		if l.Name == name || stemOf(l.File) == name || l.Key() == path {
+			return l
+		}
+	}
+	return nil
+}
+
+// NameAmong returns the name of the lesson. It has the number of the file if another of the lessons has the same name.
+func (l *Lesson) NameAmong(lessons []*Lesson) string {
+	if slices.ContainsFunc(lessons, func(other *Lesson) bool { return other.Name == l.Name && other.File != l.File }) {
+		return stemOf(l.File)
+	}
+	return l.Name
 }
 
 // Find returns the lesson that a name means, and its course. The name is that of a lesson of the program's own

@@ -122,7 +122,11 @@ var number = regexp.MustCompile(`^[0-9]+[-_. ]+`)
 
 // nameOf returns the name of the lesson in a file: "ready" for "course/03-ready.md".
 func nameOf(file string) string {
+	return cmp.Or(number.ReplaceAllString(stemOf(file), ""), stemOf(file))
+}
+
+// stemOf returns the name of a file without its folder and its ending.
+func stemOf(file string) string {
 	base := path.Base(strings.ReplaceAll(file, `\`, "/"))
-	base = strings.TrimSuffix(base, path.Ext(base))
-	return cmp.Or(number.ReplaceAllString(base, ""), base)
+	return strings.TrimSuffix(base, path.Ext(base))
 }

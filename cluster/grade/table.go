@@ -13,9 +13,6 @@ import (
 // byteOrderMark makes Excel read a file as UTF-8.
 const byteOrderMark = "\ufeff"
 
-// AnswersHeadings begins the table of a class's answers, which can be in the folder of its hand-ins.
-const AnswersHeadings = byteOrderMark + "student,place,"
-
 // WriteTable writes rows as CSV. Unlike encoding/csv, it quotes each separator at which a spreadsheet can split a cell.
 func WriteTable(w io.Writer, rows [][]string) error {
 	quote := func(cell string) string {

@@ -60,7 +60,7 @@ func newGrade(in lang.Language) *cobra.Command {
 		Long: in.T("raftviz grade runs each student's script on a cluster of its own, with the checks of a lesson's task or of\n" +
 			"the file GOAL. The student's file cannot change them. The first argument can also be a folder of lessons.\n" +
 			"For a folder or a ZIP of students, it runs all scripts, and lists the other files. It prints one line for each file,\n" +
-			"with the points and with what is missing. See docs/grading.md.\n\n" +
+			"with the points and with what is missing. It also counts the answers that raftviz serve has saved. See docs/grading.md.\n\n" +
 			"The exit status is 0 if all students have reached all goals, 1 if one has not, and 2 if the flags are wrong,\n" +
 			"if the lesson or the goal cannot be read or set up, or if this machine cannot run a script."),
 		Example: "  raftviz grade week5.md homework/ --class names.csv --xlsx marks.xlsx\n  raftviz grade two-leaders.raft homework/",
@@ -134,11 +134,14 @@ func (g *grading) gradePaths(ctx context.Context, in lang.Language, e exam, exam
 	if err != nil {
 		return err
 	}
-	names.topics = filepath.Base(examName) + " " + strings.Join(e.columns(), " ")
+	names.topics, names.encoding = filepath.Base(examName)+" "+strings.Join(e.columns(), " "), ofList
 	found := collector{ctx: ctx, goal: examName, encoding: ofZIP}
 	defer found.close()
 	if err := found.collect(paths); err != nil {
 		return err
+	}
+	if _, ofLesson := e.(lessonExam); ofLesson && len(e.columns())+len(found.answers) == 0 {
+		return say.Errorf("grade: %s has no task, and no file of answers is given", examName)
 	}
 	for _, note := range slices.Concat(names.reading, found.notes) {
 		fmt.Fprintln(os.Stderr, say.Printable(in.Say(note)))
@@ -150,9 +153,8 @@ func (g *grading) gradePaths(ctx context.Context, in lang.Language, e exam, exam
 		g.ignoresReplaced = slices.ContainsFunc(files, homework.isReplaced)
 		files = withoutReplaced(files)
 	}
-	hasScript := slices.ContainsFunc(files, homework.isGraded)
-	class := names.nameStudents(files)
-	if err := g.run(ctx, e, examName, files, class); err != nil || hasScript {
+	hasWork := slices.ContainsFunc(files, homework.isGraded) || found.answers != nil
+	if err := g.run(ctx, e, examName, files, found.answers, names); err != nil || hasWork {
 		return err
 	}
 	return errNoScript(paths[0])
@@ -160,7 +162,8 @@ func (g *grading) gradePaths(ctx context.Context, in lang.Language, e exam, exam
 
 // run runs the scripts, several at the same time, and prints the results in the order of the files. It stops at the
 // first error of the machine, because that must cost no student any points.
-func (g *grading) run(ctx context.Context, e exam, examName string, files []homework, class gradebook.Class) error {
+func (g *grading) run(ctx context.Context, e exam, examName string, files, answers []homework, names teachersNames) error {
+	class := names.nameStudents(files)
 	type graded struct {
 		marks []grade.Mark
 		err   error
@@ -214,6 +217,7 @@ func (g *grading) run(ctx context.Context, e exam, examName string, files []home
 		}
 		_ = bar.Add(1)
 	}
+	sheet.addAnswers(ctx, answers, class, names)
 	sheet.warn(<-wrongTasks)
 	sheet.warn(g.trivialGoal(ctx, e, examName)) // last, so that it takes no disk space from a student
 	return sheet.finish()

@@ -24,9 +24,14 @@ func readDue(in lang.Language, text string, paths []string) (*time.Time, error) 
 	if path, ok := firstMissing(paths); ok { // it can be a part of the deadline, which would then be another one
 		return nil, say.Errorf(`grade: %s does not exist; if it belongs to --due, write quotes: --due "2027-03-21 17:00"`, printable(path))
 	}
+	return parseDue(in, "grade", text)
+}
+
+// parseDue returns the moment in the value of a subcommand's --due, and prints it.
+func parseDue(in lang.Language, subcommand, text string) (*time.Time, error) {
 	due, err := gradebook.ParseMoment(text, time.Local)
 	if err != nil {
-		return nil, say.Errorf(`grade: --due %q: %w; write for example "2027-03-21 17:00" or "2027-03-21 17:00 +08:00"`, text, err)
+		return nil, say.Errorf(`%s: --due %q: %w; write for example "2027-03-21 17:00" or "2027-03-21 17:00 +08:00"`, subcommand, text, err)
 	}
 	fmt.Fprintln(os.Stderr, in.F("due: %s", gradebook.FormatMoment(due, time.Local)))
 	return &due, nil

@@ -30,13 +30,13 @@ func openExam(name, language string) (exam, error) {
 	if info, err := os.Stat(name); err != nil || info.IsDir() {
 		switch l := walkthrough.OwnLesson(language, name); { // the child for each file does this again, so it must be quick
 		case l != nil:
-			return tasksOf(name, l)
+			return tasksOf(l), nil
 		case err == nil:
 			course, err := walkthrough.OpenDir(name)
 			if err != nil {
 				return nil, err
 			}
-			return tasksOf(name, course.Lessons...)
+			return tasksOf(course.Lessons...), nil
 		case filepath.Ext(name) == "":
 			return nil, say.Errorf("grade: there is no lesson %q, and no such file; lessons are %s", name, walkthrough.Own(language).Names())
 		}
@@ -49,7 +49,7 @@ func openExam(name, language string) (exam, error) {
 	if err != nil {
 		return nil, err
 	}
-	return tasksOf(name, l)
+	return tasksOf(l), nil
 }
 
 func isLessonFile(path string) bool {
@@ -81,15 +81,12 @@ type lessonExam struct {
 	tasks   grade.Assignments
 }
 
-func tasksOf(name string, lessons ...*walkthrough.Lesson) (exam, error) {
+func tasksOf(lessons ...*walkthrough.Lesson) exam {
 	e := lessonExam{lessons: lessons}
 	for _, l := range lessons {
 		e.tasks = append(e.tasks, l.Assignments()...)
 	}
-	if len(e.tasks) == 0 {
-		return nil, say.Errorf("grade: %s has no task; only tasks are graded, not questions", name)
-	}
-	return e, nil
+	return e
 }
 
 func (e lessonExam) run(file string, steps int) ([]grade.Mark, error) {

@@ -29,6 +29,8 @@ type homework struct {
 	skipped string
 	// damage says why a ZIP cannot be unpacked. It is nil for other files.
 	damage error
+	// answers is the text of a file of answers.
+	answers string
 	// root is the name of the given folder, or of the folder of a given file.
 	root string
 	// The other fields are set by nameStudents. person is zero without a class list.
@@ -53,6 +55,8 @@ type collector struct {
 	temp  string
 	bar   *progressbar.ProgressBar
 	files []homework
+	// answers has the files of answers, which are not among files.
+	answers []homework
 	// notes say what was renamed in the ZIPs.
 	notes []*say.Text
 }
@@ -64,11 +68,11 @@ func (c *collector) collect(paths []string) error {
 		if filepath.Base(path) == macFolder {
 			continue
 		}
-		before := len(c.files)
+		before := len(c.files) + len(c.answers)
 		if err := c.addGiven(path); err != nil {
 			return say.Errorf("grade: %w", err)
 		}
-		if len(c.files) == before {
+		if len(c.files)+len(c.answers) == before {
 			return errNoScript(path)
 		}
 	}
@@ -82,6 +86,8 @@ func (c *collector) addGiven(path string) error {
 		return c.addFolder(homework{path: path, root: path})
 	case err == nil && info.Mode().IsRegular() && gradebook.IsZip(path):
 		return c.addZip(homework{path: path, root: filepath.Clean(path)})
+	case c.addIfAnswers(homework{path: path, root: filepath.Dir(path)}):
+		return nil
 	}
 	c.files = append(c.files, homework{path: path, root: filepath.Dir(path)}) // if it cannot be read, its line says so
 	return nil
@@ -97,7 +103,7 @@ func (c *collector) addFolder(folder homework) error {
 			c.files = append(c.files, file) // its line says that it cannot be read
 		case entry.Type().IsRegular() && gradebook.IsZip(path) && !isMacMetadata(entry.Name()):
 			return c.addZip(file)
-		case filepath.Ext(path) == ".csv" && beginningOf(path, len(grade.AnswersHeadings)) == grade.AnswersHeadings: // serve has written it
+		case entry.Type().IsRegular() && c.addIfAnswers(file):
 		case !entry.IsDir():
 			file.skipped = whySkipped(c.goal, path, entry)
 			c.files = append(c.files, file)

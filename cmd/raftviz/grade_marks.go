@@ -232,12 +232,16 @@ func (s *markSheet) addDoubt(f homework) string {
 	return text
 }
 
-// withDoubts returns a student's name for the list of totals.
-func (s *markSheet) withDoubts(student string) string {
-	if doubts := s.book.Doubts(student); doubts != "" {
-		return student + "  (check " + doubts + ")"
+// describeStudent returns a student's name for the list of totals, with their right answers and their doubts.
+func (s *markSheet) describeStudent(student string) string {
+	text := student
+	if answers := s.book.DescribeAnswers(student); answers != "" {
+		text += "  (right answers: " + answers + ")"
 	}
-	return student
+	if doubts := s.book.Doubts(student); doubts != "" {
+		text += "  (check " + doubts + ")"
+	}
+	return text
 }
 
 // printLine prints a text about a file. With --json and --csv, standard output has only the data.
@@ -262,7 +266,7 @@ func (s *markSheet) finish() error {
 	} else if s.ofLesson && !s.json {
 		fmt.Println()
 		for _, student := range students {
-			fmt.Printf("%d of %d  %s\n", s.book.Total(student), tasks, say.Printable(s.withDoubts(student)))
+			fmt.Printf("%d of %d  %s\n", s.book.Total(student), tasks, say.Printable(s.describeStudent(student)))
 		}
 	}
 	if s.xlsx != "" {
@@ -272,7 +276,7 @@ func (s *markSheet) finish() error {
 	}
 	failed := 0
 	for _, student := range students {
-		if !s.reached[student] || s.ofLesson && s.book.Total(student) < tasks {
+		if !s.ofLesson && !s.reached[student] || s.ofLesson && s.book.Total(student) < tasks {
 			failed++
 		}
 	}

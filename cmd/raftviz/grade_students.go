@@ -27,6 +27,8 @@ type teachersNames struct {
 	reading []*say.Text
 	// topics has the titles of the homework and its tasks.
 	topics string
+	// encoding is that of the list and of the files of answers, unless they are Unicode.
+	encoding office.Encoding
 }
 
 // classListIn returns the only value of --class, "" for none. With a list, a mistyped path would look like students without

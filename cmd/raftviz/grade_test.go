@@ -28,13 +28,28 @@ func BenchmarkGrade(b *testing.B) {
 					b.Fatal(err)
 				}
 			}
+			writeAnswers(b, dir, students)
 			for b.Loop() {
 				table, err := exec.Command("raftviz", "grade", "minority", dir, "--csv").Output()
-				if err != nil || strings.Count(string(table), ",1,1,2,\n") != students {
+				if err != nil || strings.Count(string(table), ",1,1,2,,30,30\n") != students {
 					b.Fatalf("%v\n%s", err, table)
 				}
 			}
 			b.ReportMetric(b.Elapsed().Seconds()*1000/float64(b.N*students), "ms/student")
 		})
+	}
+}
+
+// writeAnswers writes the right answers of each student to 30 questions.
+func writeAnswers(b *testing.B, dir string, students int) {
+	text := "student,place"
+	for step := range 30 {
+		text += fmt.Sprintf(",minority %d: Why? (right: 2)", step+1)
+	}
+	for student := range students {
+		text += fmt.Sprintf("\nstudent %d,%d%s", student, student+1, strings.Repeat(",2", 30))
+	}
+	if err := os.WriteFile(filepath.Join(dir, "answers.csv"), []byte(text), 0o600); err != nil {
+		b.Fatal(err)
 	}
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"net"
 	"strconv"
@@ -20,7 +21,7 @@ var defaultHTTP = net.JoinHostPort("127.0.0.1", strconv.Itoa(endpoint.DefaultAPI
 // runScreen gives the course, the tools and the features to a screen, and shows it. A signal ends it with the terminal restored.
 func runScreen(ctx context.Context, o screen.Options) error {
 	endsItself.Store(true)
-	o.Lessons, o.Tools, o.Raftexample = lessons.Course(), tools.All, raftexampleForHome
+	o.Lessons, o.Tools, o.Raftexample = cmp.Or(o.Lessons, lessons.Course()), tools.All, raftexampleForHome
 	o.UsualHTTP, o.StartsWithRing = defaultHTTP, true
 	o.Features = screen.Features{
 		OpenFiles: reportview.Open,

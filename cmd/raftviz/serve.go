@@ -8,6 +8,7 @@ import (
 	"os"
 	"strings"
 	"sync"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -28,6 +29,8 @@ type serve struct {
 	look
 	sshserver.Options
 	homework bool
+	// due is the deadline, nil for none.
+	due *time.Time
 	// hasResumeFlag is set if the teacher has given a value to resume.
 	resume, hasResumeFlag bool
 	// setAside is the class that the teacher has not resumed. It is zero unless its files are kept.
@@ -42,14 +45,12 @@ type classLessons struct {
 	first  *walkthrough.Lesson
 }
 
-func (c classLessons) isFolder() bool { return c.course != nil && c.course.Introduction == nil }
-
 // all returns the lessons of the class.
 func (c classLessons) all() []*walkthrough.Lesson {
 	switch {
 	case c.first == nil:
 		return nil
-	case c.isFolder():
+	case c.course.IsFolder():
 		return c.course.Lessons
 	}
 	return []*walkthrough.Lesson{c.first}
@@ -64,6 +65,7 @@ const minMemoryMiB, maxMemoryMiB = 128, 1 << 20
 
 func newServe(in lang.Language) *cobra.Command {
 	s := serve{Options: sshserver.Options{HostKey: config.StateFile("ssh_host_ed25519")}}
+	var due string
 	c := &cobra.Command{
 		Use:        "serve [LESSON]",
 		SuggestFor: []string{"classroom", "class", "teach", "teacher", "server", "host", "ssh", "share", "students"},
@@ -76,14 +78,19 @@ func newServe(in lang.Language) *cobra.Command {
 			"or a key."),
 		Example: "  raftviz serve\n  raftviz serve --listen :2222 election\n  raftviz serve --keys class.pub --hand-in homework week5.md\n" +
 			"  raftviz serve --resume --listen :2222 election\n" +
-			"  raftviz serve --homework --keys class.pub --hand-in homework lessons/",
+			"  raftviz serve --homework --keys class.pub --hand-in homework --due 2027-03-21 lessons/",
 		Args: oneArgument(0, "lessons", "serve NAME|FILE"),
-		RunE: func(c *cobra.Command, args []string) error {
+		RunE: func(c *cobra.Command, args []string) (err error) {
 			if _, err := s.read(c); err != nil {
 				return err
 			}
 			if s.homework && len(args) == 0 {
 				return say.Errorf("serve: --homework needs a lesson: raftviz serve --homework NAME|FILE|DIR")
+			}
+			if c.Flags().Changed("due") {
+				if s.due, err = parseDue(s.Language, "serve", due); err != nil {
+					return err
+				}
 			}
 			s.hasResumeFlag = c.Flags().Changed("resume")
 			return s.run(c.Context(), args)
@@ -93,6 +100,7 @@ func newServe(in lang.Language) *cobra.Command {
 	flags.StringVar(&s.Address, "listen", "127.0.0.1:2222", in.T("listen at `ADDRESS`; :2222 lets other machines connect"))
 	flags.StringVar(&s.AuthorizedKeys, "keys", "", in.T("let only users in whose keys are in `FILE`, which has the format of authorized_keys"))
 	flags.StringVar(&s.HandIn, "hand-in", "", in.T("collect solved tasks, and sessions from :hand-in, in the folder `DIR`"))
+	flags.StringVar(&due, "due", "", in.T("show students the deadline `TIME`, and tell them if their work is late; give grade the same --due"))
 	flags.BoolVar(&s.AsksCode, "code", false, in.T("ask for the code also on this machine, for example if a tunnel ends here"))
 	flags.BoolVar(&s.homework, "homework", false, in.T("do not present the lesson; students take it on their own"))
 	flags.BoolVar(&s.resume, "resume", false, in.T("go on with the saved class without asking; --resume=false begins a new one"))
@@ -128,7 +136,7 @@ func (s *serve) run(ctx context.Context, args []string) error {
 	if err := s.keep(server, lessons.name()); err != nil {
 		return err
 	}
-	server.Hall.Join = s.join(server)
+	server.Hall.Join, server.Hall.Start.Due = s.join(server), s.due
 	return s.reportEnd(server.Hall, s.hold(ctx, server, lessons))
 }
 

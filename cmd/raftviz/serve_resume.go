@@ -74,7 +74,7 @@ func (c classLessons) name() string {
 	switch {
 	case c.first == nil:
 		return ""
-	case c.isFolder():
+	case c.course.IsFolder():
 		return filepath.Dir(c.first.Key())
 	}
 	return c.first.Key()

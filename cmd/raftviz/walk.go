@@ -105,7 +105,7 @@ func (w *walk) open(c *cobra.Command, name string) (err error) {
 		defer func() { err = errors.Join(err, o.Presents.End()) }()
 	}
 	shown := lessons.Show(o)
-	shown.Appearance = w.Appearance
+	shown.Appearance, shown.Lessons = w.Appearance, lessons.WithLecture(o.ListLecture())
 	return errors.Join(runScreen(c.Context(), shown), notSaved)
 }
 
@@ -361,43 +361,4 @@ func writeDraft(ctx context.Context, file string, in lang.Language, session stri
 		fmt.Fprintln(os.Stderr, say.Printable(s.Name+": "+warning.String()))
 	}
 	return disk.CreateOutput(file, []byte(text))
-}
-
-func newWalkExport(in lang.Language) *cobra.Command {
-	p := picture{size: "100x30"} // its text can be read on A4 and Letter
-	var text, noAnswers bool
-	c := &cobra.Command{
-		Use:   "export NAME|FILE -o FILE.html|DIR",
-		Short: in.T("write a handout with the lesson's text and a picture after each step"),
-		Long: in.T("raftviz walk export runs a lesson without a terminal, and writes it as one HTML file, for the screen and\n" +
-			"for paper. The file needs no network. With --no-answers, it is a worksheet: it has the questions, but\n" +
-			"not the answers.\n\n" +
-			"If the name after -o does not end in .html, it is a folder. The lesson is then written as Markdown, and\n" +
-			"each picture as SVG. The same lesson always gives the same bytes."),
-		Example: "  raftviz walk export election -o election.html\n  raftviz walk export election --no-answers -o worksheet.html",
-		Args:    oneArgument(1, "lessons", "walk export NAME|FILE -o FILE.html"),
-		RunE: func(c *cobra.Command, args []string) error {
-			if err := p.read(c, ""); err != nil {
-				return err
-			}
-			_, lesson, err := walkthrough.Own(p.look.Language.Code()).Open(args[0], os.Stdin)
-			if err != nil {
-				return err
-			}
-			p.Picture.Language = lang.Of(lesson.Language) // its pictures belong to its text
-			if !c.Flags().Changed("theme") {
-				p.Picture.Theme = "light" // for paper
-			}
-			ctx, stop := untilInterrupted(c.Context())
-			defer stop()
-			if !c.Flags().Changed("no-answers") {
-				noAnswers = lesson.Withholds
-			}
-			return p.ExportLesson(ctx, lesson, text, !noAnswers, p.out)
-		},
-	}
-	p.pictureFlags(in, c, in.T("write to `FILE.html`, or into a folder"))
-	c.Flags().BoolVar(&text, "text", false, in.T("also draw the lesson's text, beside the cluster"))
-	c.Flags().BoolVar(&noAnswers, "no-answers", false, in.T("write a worksheet, which has the questions without the answers (default: if the lesson has withhold)"))
-	return c
 }

@@ -6,16 +6,19 @@ import (
 	"context"
 	"crypto/sha256"
 	"fmt"
+	"iter"
 	"maps"
 	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"raftviz/cluster/disk"
 	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
+	"raftviz/ui/lessons"
 	"raftviz/ui/lessons/lessonstate"
 	"raftviz/ui/screen"
 	"raftviz/walkthrough"
@@ -29,41 +32,60 @@ func (h *Hall) formatAnswers() []byte {
 	if len(polls) == 0 {
 		return nil
 	}
-	questions, headings := slices.SortedFunc(maps.Keys(polls), compareAsked), []string{"student", "place"}
+	questions, headings, ofTimes := h.sortByLecture(maps.Keys(polls)), []string{"student", "place"}, []string{"score", "out of", "key"}
 	outOf := 0
 	for _, q := range questions {
-		polls[q] = poll{choices: polls[q].choices, right: cmp.Or(h.findRight(q), polls[q].right)}
+		polls[q] = poll{choices: polls[q].choices, times: polls[q].times, right: cmp.Or(h.findRight(q), polls[q].right)}
 		if polls[q].counts() {
 			outOf++
 		}
-		headings = append(headings, grade.AsText(h.describeQuestion(q, polls[q].right)))
+		title := grade.AsText(h.describeQuestion(q))
+		headings = append(headings, fmt.Sprintf("%s (right: %s)", title, cmp.Or(formatChoice(polls[q].right), "unknown")))
+		ofTimes = append(ofTimes, title+" (time)")
 		for place := range polls[q].choices {
-			names[place] += "" // the teacher can have removed their key
+			names[place] = cmp.Or(names[place]) // the teacher can have removed their key, and they still get a row
 		}
 	}
-	rows := [][]string{append(headings, "score", "out of")}
+	rows := [][]string{append(headings, ofTimes...)}
 	for _, place := range slices.Sorted(maps.Keys(names)) {
-		row, score := []string{grade.AsText(names[place]), strconv.Itoa(place)}, 0
-		for _, q := range questions {
-			choice := polls[q].choices[place]
+		row, times, score := []string{grade.AsText(names[place].Student), strconv.Itoa(place)}, make([]string, len(questions)), 0
+		for i, q := range questions {
+			choice, at := polls[q].choices[place], polls[q].times[place]
+			if choice != 0 && !at.IsZero() {
+				times[i] = at.Format(time.RFC3339)
+			}
 			if row = append(row, formatChoice(choice)); choice != 0 && choice == polls[q].right {
 				score++
 			}
 		}
-		rows = append(rows, append(row, strconv.Itoa(score), strconv.Itoa(outOf)))
+		rows = append(rows, slices.Concat(row, []string{strconv.Itoa(score), strconv.Itoa(outOf), names[place].Key}, times))
 	}
 	var table bytes.Buffer
 	_ = grade.WriteTable(&table, rows) // a buffer has no errors
 	return table.Bytes()
 }
 
-// describeQuestion returns a heading such as "election 4: Who wins? (right: 2)".
-func (h *Hall) describeQuestion(q asked, right lessonstate.Choice) string {
-	heading := fmt.Sprint(strings.TrimSuffix(filepath.Base(q.Lesson), ".md"), " ", q.Step+1)
+// sortByLecture returns the questions of the teacher's lessons, then those of the course, and then any others.
+func (h *Hall) sortByLecture(questions iter.Seq[asked]) []asked {
+	order := say.Each(h.lessons, (*walkthrough.Lesson).Key)
+	for _, group := range walkthrough.Groups {
+		order = append(order, group.Names...)
+	}
+	rank := func(q asked) int { return slices.Index(append(order, q.Lesson), q.Lesson) }
+	return slices.SortedFunc(questions, func(a, b asked) int { return cmp.Or(cmp.Compare(rank(a), rank(b)), compareAsked(a, b)) })
+}
+
+// describeQuestion returns a text such as "election 4: Who wins?".
+func (h *Hall) describeQuestion(q asked) string {
+	name := strings.TrimSuffix(filepath.Base(q.Lesson), ".md")
+	if l := lessons.Find(q.Lesson, "en", h.lessons); l != nil {
+		name = l.NameAmong(h.lessons)
+	}
+	heading := fmt.Sprint(name, " ", q.Step+1)
 	if outline := h.outlineOf(q.Lesson); q.Step < len(outline) {
 		heading += ": " + outline[q.Step].Title
 	}
-	return fmt.Sprintf("%s (right: %s)", heading, cmp.Or(formatChoice(right), "unknown"))
+	return heading
 }
 
 // formatChoice returns the numbers of the options on the screen, such as "1+3".

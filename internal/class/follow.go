@@ -43,6 +43,8 @@ type follows struct {
 	answered func(m *screen.Model, w *lessonstate.Walk)
 	// screens returns the user's screens. It is nil for the presenter, who sets none aside.
 	screens func() *screen.Screens
+	// lecture has the teacher's lessons, so that a last page names the next one.
+	lecture []*walkthrough.Lesson
 	// original is the lesson of walk as the followed screen has it.
 	original *walkthrough.Lesson
 }
@@ -184,6 +186,9 @@ func (f *follows) takeLesson(m *screen.Model) {
 func (f *follows) beginLesson(m *screen.Model, lesson *walkthrough.Lesson) {
 	progress, _ := walkthrough.OpenProgress("")
 	f.walk = lessonstate.New(lesson, progress, walkthrough.Own(lesson.Language), nil)
+	if !lessonstate.IsOfCourse(lesson) {
+		f.walk.Course = &walkthrough.Course{Lessons: f.lecture}
+	}
 	lessons.Follow(m, f, f.walk, f.comeBack, func(m *screen.Model) { f.answered(m, f.walk) })
 	m.Keys.Supply(keyaction.LessonSteps, f.comeBack, f.whyNotAway, screen.WhyBusy)
 }

@@ -105,7 +105,7 @@ func (g *guest) firstScreen(a screen.Appearance) screen.Options {
 	if g.hall.Presented() {
 		o = g.followPresenter()
 	}
-	o.Role, o.Lessons, o.Tools, o.Appearance = g, lessons.WithHomework(g.hall.homework), tools.All, a
+	o.Role, o.Lessons, o.Tools, o.Appearance = g, lessons.WithLecture(g.hall.lecture), tools.All, a
 	return o
 }
 
@@ -200,7 +200,7 @@ func (g *guest) Updated(s *screen.Screens, msg tea.Msg) tea.Cmd {
 
 // followPresenter returns the options for the screen of the class. The guest's answers there are votes.
 func (g *guest) followPresenter() screen.Options {
-	f := &follows{all: g.following, stage: &g.hall.stage, answered: g.vote, screens: func() *screen.Screens { return g.screens }}
+	f := &follows{all: g.following, stage: &g.hall.stage, answered: g.vote, lecture: g.hall.lecture, screens: func() *screen.Screens { return g.screens }}
 	return f.options()
 }
 
@@ -214,6 +214,9 @@ func (g *guest) Show(m *screen.Model, f *frame.Frame) {
 	}
 	if g.needsWayBack() {
 		f.About, f.InClass, f.WayBack = g.addWayBack(m, f.About), true, g.back.Command
+	}
+	if due := g.hall.formatDue(m, "01-02 15:04"); due != "" {
+		f.About, f.InClass = f.About+" · "+due, true
 	}
 	if g.isComingBack(m) {
 		f.Home = &frame.Home{About: m.T("restoring your work …"), Note: m.T("your commands run again, as far as they fit into the memory")}
@@ -259,7 +262,10 @@ func (g *guest) note(m *screen.Model) string {
 	return m.F("if the connection breaks: %s", g.back.Command)
 }
 
-func (g *guest) Reconnect(m *screen.Model) (note, command string) { return g.note(m), g.back.Command }
+// Reconnect begins its note with the whole deadline, because the home screen shows it.
+func (g *guest) Reconnect(m *screen.Model) (note, command string) {
+	return strings.TrimSpace(g.hall.formatDue(m, "2006-01-02 15:04 MST") + "\n" + g.note(m)), g.back.Command
+}
 
 // Quit asks if the guest would miss a presenter, or if a solution is not handed in. Their screens stay.
 func (g *guest) Quit(m *screen.Model) {

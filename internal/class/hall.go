@@ -47,8 +47,8 @@ type Hall struct {
 	memory *heapguard.Guard
 	// folder has the names and the work of the guests.
 	folder *handin.Folder
-	// homework has the lessons that guests take on their own, nil for none.
-	homework []*walkthrough.Lesson
+	// homework has the lessons that guests take on their own, and lecture those that they find first in :walk. Each can be nil.
+	homework, lecture []*walkthrough.Lesson
 	// lessons has the teacher's lessons, presented or not.
 	lessons []*walkthrough.Lesson
 	// files is the folder in which the class is saved, "" for none. code is the code of the class.
@@ -120,9 +120,13 @@ func NewHall(n int) *Hall {
 
 // SetHomework offers lessons to the guests of a hall without a presenter. Call it before NewSeat.
 func (h *Hall) SetHomework(lessons []*walkthrough.Lesson) {
-	h.homework, h.Start.IsHomework = lessons, true
+	h.homework, h.lecture, h.Start.IsHomework = lessons, lessons, true
 	h.SetLessons(lessons)
-	h.withholds.Store(slices.ContainsFunc(lessons, func(l *walkthrough.Lesson) bool { return l.Withholds }))
+	h.withholds.Store(h.hasWithheldLesson())
+}
+
+func (h *Hall) hasWithheldLesson() bool {
+	return slices.ContainsFunc(h.lessons, func(l *walkthrough.Lesson) bool { return l.Withholds })
 }
 
 // AwaitPresenter waits until the presenter shows something, or until ctx ends. Students who come before that would get

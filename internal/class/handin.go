@@ -114,7 +114,7 @@ func (g *guest) offerSolution(m *screen.Model, w *lessonstate.Walk) frame.Status
 	if err != nil {
 		return notHandedIn(m, err)
 	}
-	return frame.Status{Note: receiptText(m, r, work)}
+	return frame.Status{Note: g.withLateFiles(m, receiptText(m, r, work))}
 }
 
 func notHandedIn(m *screen.Model, err error) frame.Status {
@@ -199,7 +199,7 @@ func (g *guest) handIn(m *screen.Model, words []string) {
 	if len(g.shelved) > 0 {
 		note = m.F("%s; to hand in your closed clusters, type :recover first", note)
 	}
-	m.ShowAnswer(note)
+	m.ShowAnswer(g.withLateFiles(m, note))
 }
 
 // isAboutTasks reports whether a screen has no session of the guest's own besides attempts at tasks.

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"time"
 
 	"raftviz/ui/lessons/lessonstate"
 )
@@ -21,6 +22,8 @@ type ledger struct {
 type poll struct {
 	// choices has the votes by the number of their place. None is zero.
 	choices map[int]lessonstate.Choice
+	// times has when each of them was cast, in whole seconds. That is zero for a vote of a release up to 0.17.0.
+	times map[int]time.Time
 	// inRound has the places that have voted since the last round began.
 	inRound map[int]bool
 	outcome
@@ -39,18 +42,21 @@ type outcome struct {
 // pollOf returns the poll of a question, which can be a new one. The caller holds l.mu.
 func (l *ledger) pollOf(q asked) *poll {
 	if l.polls[q] == nil {
-		l.polls[q] = &poll{choices: map[int]lessonstate.Choice{}, inRound: map[int]bool{}}
+		l.polls[q] = &poll{choices: map[int]lessonstate.Choice{}, times: map[int]time.Time{}, inRound: map[int]bool{}}
 	}
 	return l.polls[q]
 }
 
 // cast sets the vote of a place, and reports false if it is too late. Zero takes the vote back.
-func (l *ledger) cast(q asked, place int, c lessonstate.Choice) (isTaken bool) {
+func (l *ledger) cast(q asked, place int, c lessonstate.Choice, now time.Time) (isTaken bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	p := l.pollOf(q)
 	if p.isFrozen {
 		return false
+	}
+	if c != p.choices[place] { // a second press of the same key must not make the vote late
+		p.times[place] = now
 	}
 	delete(p.choices, place)
 	delete(p.inRound, place)
@@ -88,17 +94,17 @@ func (l *ledger) copyVoted() map[asked]poll {
 	polls := map[asked]poll{}
 	for q, p := range l.polls {
 		if len(p.choices) > 0 {
-			polls[q] = poll{choices: maps.Clone(p.choices), outcome: p.outcome}
+			polls[q] = poll{choices: maps.Clone(p.choices), times: maps.Clone(p.times), outcome: p.outcome}
 		}
 	}
 	return polls
 }
 
 // restoreVote takes over a vote that the files of a class have.
-func (l *ledger) restoreVote(q asked, place int, c lessonstate.Choice) {
+func (l *ledger) restoreVote(q asked, place int, c lessonstate.Choice, at time.Time) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.pollOf(q).choices[place] = c
+	l.pollOf(q).choices[place], l.pollOf(q).times[place] = c, at
 }
 
 func (l *ledger) setOutcome(q asked, o outcome) {
@@ -144,7 +150,7 @@ func (l *ledger) merge(from, to int) {
 	defer l.mu.Unlock()
 	for _, p := range l.polls {
 		if p.choices[to] == 0 && p.choices[from] != 0 {
-			p.choices[to] = p.choices[from]
+			p.choices[to], p.times[to] = p.choices[from], p.times[from]
 		}
 		delete(p.choices, from)
 		delete(p.inRound, from)
@@ -178,17 +184,17 @@ func (l *ledger) choicesOn(q asked) map[int]lessonstate.Choice {
 	return maps.Clone(l.pollOf(q).choices)
 }
 
-// choicesOf returns the votes of a place.
-func (l *ledger) choicesOf(place int) map[asked]lessonstate.Choice {
+// choicesOf returns the votes of a place, and their times.
+func (l *ledger) choicesOf(place int) (map[asked]lessonstate.Choice, map[asked]time.Time) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	choices := map[asked]lessonstate.Choice{}
+	choices, times := map[asked]lessonstate.Choice{}, map[asked]time.Time{}
 	for q, p := range l.polls {
 		if c := p.choices[place]; c != 0 {
-			choices[q] = c
+			choices[q], times[q] = c, p.times[place]
 		}
 	}
-	return choices
+	return choices, times
 }
 
 // sheetOf returns the votes of a place in a lesson, and the right answers to the questions that count.

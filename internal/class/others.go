@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"time"
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/say"
@@ -20,8 +21,9 @@ type Start struct {
 	Address string `json:"address"`
 	Keys    string `json:"keys"`
 	HandIn  string `json:"handIn"`
-	// IsHomework is no part of the identity.
-	IsHomework bool `json:"isHomework"`
+	// IsHomework and Due are no part of the identity. Due is the deadline that students see, nil for none.
+	IsHomework bool       `json:"isHomework"`
+	Due        *time.Time `json:"due,omitempty"`
 }
 
 // formatCommand returns the command that resumes the class.
@@ -29,6 +31,9 @@ func (s Start) formatCommand() string {
 	line := "raftviz serve"
 	if s.IsHomework {
 		line += " --homework"
+	}
+	if s.Due != nil {
+		line += " --due " + s.Due.Format(time.RFC3339)
 	}
 	for _, argument := range [][2]string{{" --listen ", s.Address}, {" --keys ", s.Keys}, {" --hand-in ", s.HandIn}, {" ", s.Lesson}} {
 		if argument[1] != "" {

@@ -178,7 +178,7 @@ func (p *presenter) followStudent(g *guest, seen *stage) screen.Options {
 
 // Updated shows the visible screen to the class. It returns a command if the class must wait for it.
 func (p *presenter) Updated(s *screen.Screens, msg tea.Msg) tea.Cmd {
-	p.hall.withholds.Store(slices.ContainsFunc(s.All(), withholds))
+	p.hall.withholds.Store(p.hall.hasWithheldLesson() || slices.ContainsFunc(s.All(), withholds))
 	p.notePosition(s.All())
 	p.freezeAnswered(s.Top())
 	p.hall.voting.set(p.voteIn(s.All()))

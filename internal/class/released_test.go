@@ -132,7 +132,7 @@ func TestReleasedClassKeepsItsFileOfTheAnswers(t *testing.T) {
 		released := judge.Replace(c.readHandIn("answers.csv"))
 		c.resumeQuorums()
 		rows := c.readAnswers()
-		if len(rows) != 4 || c.readHandIn("answers.csv") != released {
+		if len(rows) != 4 || c.readScores("answers.csv") != released {
 			t.Errorf("the rows are %q, want\n%s", rows, released)
 		}
 		if second := c.readHandIn("answers-2.csv"); second != "" {
@@ -195,7 +195,8 @@ func TestReleasedClassOfTheCourseResumes(t *testing.T) {
 		t.Logf("the tour has her question: %v; her task: %v", question >= 0, task >= 0)
 
 		var votes []string
-		for q, choice := range c.hall.votes.choicesOf(dora.seat.guest.number) {
+		choices, _ := c.hall.votes.choicesOf(dora.seat.guest.number)
+		for q, choice := range choices {
 			votes = append(votes, c.lesson.Steps[q.Step].Question.Options[choice.Options()[0]].ID())
 		}
 		if votes == nil && question < 0 {

@@ -260,7 +260,7 @@ func TestVotesAreResumedUnlessTheClassHasVotedAgain(t *testing.T) {
 
 func TestAVoteForAnOptionThatTheLessonHasLostDoesNotCount(t *testing.T) {
 	presenter, student, follow := openVote(t)
-	presenter.role().hall.votes.restoreVote(askedIn(presenter.M.Mode().Lesson()), 12, lessonstate.ChoiceOf(8))
+	presenter.role().hall.votes.restoreVote(askedIn(presenter.M.Mode().Lesson()), 12, lessonstate.ChoiceOf(8), past)
 	follow()
 	presenter.Send(func() {})
 	presenter.Shows("0 of 1 have answered")

@@ -135,15 +135,16 @@ func (h *Hall) setAside(file classfile.File, why error) error {
 
 // Present returns the options for the presenter's screen.
 func (h *Hall) Present(w lessons.Walk) screen.Options {
+	h.lecture = w.ListLecture()
 	o := lessons.Show(h.ResumeLesson(w))
-	o.Role = Presenter(h)
+	o.Role, o.Lessons = Presenter(h), lessons.WithLecture(h.lecture)
 	return o
 }
 
 // ResumeLesson returns the lesson with which the presenter begins: that of w, or the one at which the class was saved.
 func (h *Hall) ResumeLesson(w lessons.Walk) lessons.Walk {
 	all := []*walkthrough.Lesson{w.Lesson}
-	if w.Course != nil && w.Course.Introduction == nil { // it is a folder
+	if w.Course.IsFolder() {
 		all = w.Course.Lessons
 	}
 	h.SetLessons(all)

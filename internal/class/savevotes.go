@@ -12,9 +12,9 @@ import (
 
 // storeVotes returns the votes of a place. The caller holds h.mu.
 func (h *Hall) storeVotes(place int) (votes []storedVote) {
-	choices := h.votes.choicesOf(place)
+	choices, times := h.votes.choicesOf(place)
 	for _, q := range slices.SortedFunc(maps.Keys(choices), compareAsked) {
-		votes = append(votes, storedVote{storedRound{storedStep: storedStep(q)}, h.outlines[q.Lesson].StoreChoice(q.Step, choices[q])})
+		votes = append(votes, storedVote{storedRound{storedStep: storedStep(q)}, h.outlines[q.Lesson].StoreChoice(q.Step, choices[q]), times[q]})
 	}
 	return votes
 }
@@ -34,14 +34,14 @@ func (h *Hall) restoreLedger(found foundClass) {
 	for _, p := range found.places {
 		for _, v := range p.votes {
 			if q, choice := h.findVote(p.outlines, v); choice != 0 {
-				h.votes.restoreVote(q, p.number, choice)
-			} else {
+				h.votes.restoreVote(q, p.number, choice, v.Time)
+			} else if h.wasCounted(found.stored, p, v) {
 				h.answers = answersFile{} // the old file keeps this vote
 			}
 		}
 	}
 	for _, o := range found.stored.Frozen {
-		if q, right := h.findVote(found.stored.Outlines, storedVote{storedRound{storedStep: o.storedStep}, o.Right}); q != (asked{}) {
+		if q, right := h.findVote(found.stored.Outlines, storedVote{storedRound: storedRound{storedStep: o.storedStep}, Option: o.Right}); q != (asked{}) {
 			h.votes.setOutcome(q, outcome{isFrozen: true, right: right})
 		}
 	}
@@ -49,6 +49,13 @@ func (h *Hall) restoreLedger(found foundClass) {
 		at := h.presented.get().position
 		h.votes.freezeVoted(func(q asked) bool { return q != asked{at.Lesson, at.Step} })
 	}
+}
+
+// wasCounted reports whether the last server had a vote. The file of an absent student keeps the votes that an edit has dropped.
+func (h *Hall) wasCounted(last storedClass, p foundPlace, v storedVote) bool {
+	saved := h.savedOutline(p.outlines, v.Lesson)
+	_, isSame := lessonstate.Compare(saved, last.Outlines[v.Lesson]).Choice(v.Step, saved.LoadChoice(v.Step, v.Option))
+	return isSame
 }
 
 // findVote returns a saved vote with today's numbers. The choice is zero if its question has changed.

@@ -3,6 +3,7 @@ package class
 import (
 	"maps"
 	"strconv"
+	"time"
 
 	"raftviz/cluster/say"
 	"raftviz/ui/lessons/lessonstate"
@@ -41,6 +42,11 @@ func (g *guest) describeRecorded(m *screen.Model, w *lessonstate.Walk) string {
 	score := m.F("your teacher gets your first answers: %d of %d right", right, len(sheet.Right))
 	if unseen := answers - len(sheet.Answers); unseen > 0 {
 		score += m.F(", and %d whose result you have not seen", unseen)
+	}
+	_, times := g.hall.votes.choicesOf(g.number)
+	maps.DeleteFunc(times, func(q asked, at time.Time) bool { return q.Lesson != w.Lesson.Key() || !g.hall.isLate(at) })
+	if len(times) > 0 {
+		score = m.F("%s; %s", score, m.F("late answers: %d", len(times)))
 	}
 	return score
 }

@@ -2,6 +2,7 @@ package class
 
 import (
 	"encoding/json"
+	"time"
 
 	"raftviz/internal/class/classfile"
 	"raftviz/internal/class/handin"
@@ -109,6 +110,8 @@ type storedVote struct {
 	storedRound
 	// Option is a result of Outline.StoreChoice.
 	Option int `json:"option"`
+	// Time is missing up to 0.17.0.
+	Time time.Time `json:"time,omitzero"`
 }
 
 type storedSolution struct {

@@ -2,6 +2,7 @@ package class
 
 import (
 	"maps"
+	"time"
 
 	"raftviz/ui/frame"
 	"raftviz/ui/lessons"
@@ -183,12 +184,26 @@ func (p *presenter) voteItems(m *screen.Model) []screen.Item {
 
 // vote casts the answer that the guest has given on the screen of the class.
 func (g *guest) vote(m *screen.Model, w *lessonstate.Walk) {
-	if !g.hall.votes.cast(askedIn(w), g.number, w.Answers[w.Step]) {
-		m.Status.ShowNote(m.T("the vote is closed")) // their screen was behind the presenter's
-		return
-	}
-	g.saveVote()
 	m.Status.ShowNote(lessons.DescribeAnswer(m, w))
+	if !g.cast(m, w) {
+		m.Status.ShowNote(m.T("the vote is closed")) // their screen was behind the presenter's
+	}
+}
+
+// cast gives the ledger the guest's answer, and reports false if the vote is closed. A late answer replaces no punctual one.
+func (g *guest) cast(m *screen.Model, w *lessonstate.Walk) (isOpen bool) {
+	q, now := askedIn(w), time.Now().Truncate(time.Second)
+	_, times := g.hall.votes.choicesOf(g.number)
+	before, hasVoted := times[q]
+	switch {
+	case g.hall.isLate(now) && hasVoted && !g.hall.isLate(before):
+		m.Status.ShowNote(m.T("the deadline has passed, so your teacher gets your earlier answer"))
+		return true
+	case g.hall.isLate(now):
+		m.Status.ShowNote(m.F("%s; %s", lessons.DescribeAnswer(m, w), m.T("it is late, because the deadline has passed")))
+	}
+	defer g.saveVote()
+	return g.hall.votes.cast(q, g.number, w.Answers[w.Step], now)
 }
 
 // collectsAnswers reports whether the teacher gets a file with the guest's answers in a homework.
@@ -201,8 +216,7 @@ func (g *guest) Answered(m *screen.Model) {
 	w := m.Mode().Lesson()
 	switch {
 	case !g.Rights().IsHomework(w.Lesson):
-	case !w.Passed(w.Step) && g.hall.votes.cast(askedIn(w), g.number, w.Answers[w.Step]):
-		g.saveVote()
+	case !w.Passed(w.Step) && g.cast(m, w):
 	case g.hall.folder.Accepts():
 		m.Status.ShowNote(m.T("you have seen the result, so your teacher does not get this answer"))
 	}

@@ -30,6 +30,9 @@ type Book struct {
 	// ids has the cells of each student's IDs in the class list, and idHeadings the headings of these cells.
 	ids        map[string][]idCell
 	idHeadings []string
+	// questions has the questions that count, by their lesson. lessons has its keys in the order of their columns.
+	questions map[string][]*question
+	lessons   []string
 }
 
 // Late is an attempt after the deadline, with the points that it would have got.
@@ -43,11 +46,13 @@ type Late struct {
 type row map[int][]int
 
 // New returns an empty book with these headings.
-func New(columns []string) *Book { return &Book{columns: columns, rows: map[string]row{}} }
+func New(columns []string) *Book {
+	return &Book{columns: columns, rows: map[string]row{}, questions: map[string][]*question{}}
+}
 
 // NewForTasks is New for a table with one more column after the total, which says who has seen a solution.
 func NewForTasks(columns []string) *Book {
-	return &Book{columns: columns, rows: map[string]row{}, seen: map[string]map[int]string{}}
+	return &Book{columns: columns, rows: map[string]row{}, questions: map[string][]*question{}, seen: map[string]map[int]string{}}
 }
 
 // Add enters an attempt, whose points fill the columns from first on. Without points, it only lists the student. It
@@ -88,6 +93,26 @@ func (b *Book) AddLate(student, work string, now Late) {
 	if !again || now.Points > before.Points || isEarlier {
 		b.late[student][work] = now
 	}
+}
+
+func (b *Book) addQuestion(c column) *question {
+	if b.questions[c.lesson] == nil {
+		b.lessons = append(b.lessons, c.lesson)
+	}
+	q := &question{c, map[string]answer{}}
+	b.questions[c.lesson] = append(b.questions[c.lesson], q)
+	return q
+}
+
+func (b *Book) countRight(student, lesson string) int {
+	return sum(say.Each(b.questions[lesson], func(q *question) int { return q.answers[student].points }))
+}
+
+// DescribeAnswers returns a student's scores, such as "election 3 of 4, ready 0 of 2". It is "" without any question.
+func (b *Book) DescribeAnswers(student string) string {
+	return strings.Join(say.Each(b.lessons, func(lesson string) string {
+		return fmt.Sprintf("%s %d of %d", lesson, b.countRight(student, lesson), len(b.questions[lesson]))
+	}), ", ")
 }
 
 // SetStudents gives the table exactly the rows of a class from MatchClass, and the columns of doubts and of IDs.
@@ -163,8 +188,12 @@ func (b *Book) table(escape func(string) string) [][]any {
 	if b.doubts != nil {
 		headings = append(headings, "doubts")
 	}
+	headings = append(headings, b.idHeadings...)
+	for _, lesson := range b.lessons {
+		headings = append(headings, lesson+": right answers", lesson+": questions")
+	}
 	rows := say.Each(b.Students(), func(student string) []any { return b.record(student, escape) })
-	return slices.Insert(rows, 0, say.Each(append(headings, b.idHeadings...), func(h string) any { return escape(h) }))
+	return slices.Insert(rows, 0, say.Each(headings, func(h string) any { return escape(h) }))
 }
 
 // record returns a student's row of the table.
@@ -188,6 +217,9 @@ func (b *Book) record(student string, escape func(string) string) []any {
 	ids := b.IDs(student)
 	for _, heading := range b.idHeadings {
 		record = append(record, ids[heading])
+	}
+	for _, lesson := range b.lessons {
+		record = append(record, b.countRight(student, lesson), len(b.questions[lesson]))
 	}
 	return record
 }

@@ -16,14 +16,25 @@ import (
 // This file finds lessons and opens their screens.
 
 // Course returns the lessons that a screen offers: the program's own course, and the user's files.
-func Course() screen.Lessons { return WithHomework(nil) }
+func Course() screen.Lessons { return WithLecture(nil) }
 
-// WithHomework returns the course together with a teacher's lessons, which are listed first.
-func WithHomework(homework []*walkthrough.Lesson) screen.Lessons {
-	return library{&walkthrough.Course{Lessons: homework}}
+// WithLecture returns the course together with a teacher's lessons, which are listed first.
+func WithLecture(lecture []*walkthrough.Lesson) screen.Lessons {
+	return library{&walkthrough.Course{Lessons: lecture}}
 }
 
-type library struct{ homework *walkthrough.Course }
+// ListLecture returns the teacher's lessons of a walk: those of its folder, or else the file that it presents.
+func (w Walk) ListLecture() []*walkthrough.Lesson {
+	switch {
+	case w.Course.IsFolder():
+		return w.Course.Lessons
+	case w.Presents != nil && !lessonstate.IsOfCourse(w.Lesson):
+		return []*walkthrough.Lesson{w.Lesson}
+	}
+	return nil
+}
+
+type library struct{ lecture *walkthrough.Course }
 
 // courseOf returns the program's own course, and the reader's progress.
 func courseOf(m *screen.Model) (*walkthrough.Course, *walkthrough.Progress) {
@@ -35,7 +46,7 @@ func courseOf(m *screen.Model) (*walkthrough.Course, *walkthrough.Progress) {
 }
 
 func (b library) Names(in lang.Language) (names []string) {
-	for _, l := range slices.Concat(b.homework.Lessons, walkthrough.Own(in.Code()).All()) {
+	for _, l := range slices.Concat(b.lecture.Lessons, walkthrough.Own(in.Code()).All()) {
 		if !slices.Contains(names, l.Name) {
 			names = append(names, l.Name)
 		}
@@ -44,7 +55,7 @@ func (b library) Names(in lang.Language) (names []string) {
 }
 
 func (b library) Summary(in lang.Language, p *walkthrough.Progress, canPresent bool) string {
-	if n := len(b.homework.Lessons); n > 0 {
+	if n := len(b.lecture.Lessons); n > 0 {
 		return in.Plural(n, "with 1 lesson from your teacher", "with %d lessons from your teacher")
 	}
 	course := walkthrough.Own(in.Code())
@@ -102,13 +113,16 @@ func (b library) openListAt(m *screen.Model, current *walkthrough.Lesson) {
 		present[len(items)] = func(m *screen.Model) { openPresented(m, w) }
 		items = append(items, lessonItem(m, number, w))
 	}
-	if b.homework.Lessons == nil {
+	switch {
+	case b.lecture.Lessons == nil: // else the tasks of the course would look like homework
 		items = append([]screen.Item{b.practiceItem(m, progress)}, tasksItem(m, course, progress)...)
-	} else { // the tasks of the course would look like homework
+	case m.Role().Rights().Files:
+		items = []screen.Item{{Does: m.T("Your lessons"), IsHeading: true}}
+	default:
 		items = []screen.Item{{Does: m.T("From your teacher"), IsHeading: true}}
 	}
-	for _, l := range b.homework.Lessons {
-		add("", b.homeworkWalk(m, l, progress), !progress.Of(l).Finished)
+	for _, l := range b.lecture.Lessons {
+		add("", b.lectureWalk(m, l, progress), !progress.Of(l).Finished)
 	}
 	for _, group := range walkthrough.Groups {
 		lessons := say.Each(group.Names, course.Find)
@@ -160,12 +174,12 @@ func lessonItem(m *screen.Model, number string, w Walk) screen.Item {
 	}
 }
 
-// homeworkWalk returns a teacher's lesson. One of the course is in the reader's language.
-func (b library) homeworkWalk(m *screen.Model, l *walkthrough.Lesson, p *walkthrough.Progress) Walk {
+// lectureWalk returns a teacher's lesson. One of the course is in the reader's language.
+func (b library) lectureWalk(m *screen.Model, l *walkthrough.Lesson, p *walkthrough.Progress) Walk {
 	if lessonstate.IsOfCourse(l) {
 		return Walk{Lesson: l.In(m.Code()), Progress: p}
 	}
-	return Walk{Lesson: l, Course: b.homework, Progress: p}
+	return Walk{Lesson: l, Course: b.lecture, Progress: p}
 }
 
 // ProgressText returns the reader's progress in a lesson, "" if they have not begun it.
@@ -219,8 +233,8 @@ func openFrom(m *screen.Model, w Walk) {
 // Open prefers a teacher's lesson to one of the course with the same name. A number is always that of the course.
 func (b library) Open(m *screen.Model, name string, step int, orFile bool) {
 	_, progress := courseOf(m)
-	if i := slices.IndexFunc(b.homework.Lessons, func(l *walkthrough.Lesson) bool { return l.Name == name }); i >= 0 {
-		openAt(m, b.homeworkWalk(m, b.homework.Lessons[i], progress), step)
+	if l := b.lecture.FindNamed(name); l != nil {
+		openAt(m, b.lectureWalk(m, l, progress), step)
 		return
 	}
 	find := walkthrough.FindOwn
@@ -228,7 +242,7 @@ func (b library) Open(m *screen.Model, name string, step int, orFile bool) {
 		find = walkthrough.Find
 	}
 	course, lesson, err := find(m.Code(), name, progress)
-	if err != nil && b.homework.Lessons != nil {
+	if err != nil && b.lecture.Lessons != nil && !orFile {
 		err = say.Errorf("walk: there is no lesson %q; lessons are %s", name, strings.Join(b.Names(m.Language), ", "))
 	}
 	if err != nil {

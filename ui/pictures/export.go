@@ -27,7 +27,7 @@ import (
 // This file draws lessons without a terminal.
 
 // ExportLesson writes a lesson for readers without the program. If the name `to` ends in .html, it writes one HTML file:
-// see handout. Otherwise `to` is a directory, which ExportLesson creates if needed. The text goes to NAME.md, and the
+// see WriteHandout. Otherwise `to` is a directory, which ExportLesson creates if needed. The text goes to NAME.md, and the
 // screen after each step to NAME-01.svg, NAME-02.svg and so on. If withText is set, the pictures include the text of the
 // step. If a check of the lesson fails, ExportLesson returns the error and writes nothing. It ignores Script and Node.
 func (p Picture) ExportLesson(ctx context.Context, l *walkthrough.Lesson, withText, answers bool, to string) error {
@@ -49,24 +49,12 @@ func (p Picture) ExportLesson(ctx context.Context, l *walkthrough.Lesson, withTe
 	if _, err := walkthrough.Open(text, nil); err == nil {
 		return say.Errorf("%s: the handout would replace this lesson; give another folder", text)
 	}
-	if err := l.Check(ctx); err != nil {
+	drawn, err := p.DrawLesson(ctx, l, withText, answers)
+	if err != nil {
 		return err
-	}
-	l = l.For(walkthrough.Audience{Withholds: l.Withholds && !answers})
-	pictures, results, err := p.drawLesson(l, withText, answers)
-	if err := cmp.Or(err, ctx.Err()); err != nil {
-		return err
-	}
-	l, right := withOutputs(l, results), make([]int, len(results))
-	for i, r := range results {
-		right[i] = r.Right.Number(l.Steps[i].Question)
 	}
 	if one {
-		page, err := handout(p.Language, l, pictures, right, answers)
-		if err != nil {
-			return err
-		}
-		return disk.WriteOutput(to, page, inputs...)
+		return WriteHandout(to, l.Title, drawn)
 	}
 	if err := os.MkdirAll(to, 0o755); err != nil {
 		return err
@@ -74,7 +62,7 @@ func (p Picture) ExportLesson(ctx context.Context, l *walkthrough.Lesson, withTe
 	picture := func(step int) string { return fmt.Sprintf("%s-%02d.svg", l.Name, step+1) }
 	link := func(step int) string { return url.PathEscape(picture(step)) }
 	earlier, _ := os.ReadFile(text)
-	for i := range pictures {
+	for i := range drawn.pictures {
 		if err := checkExported(filepath.Join(to, picture(i)), earlier, link(i)); err != nil {
 			return err
 		}
@@ -82,12 +70,37 @@ func (p Picture) ExportLesson(ctx context.Context, l *walkthrough.Lesson, withTe
 	if err := checkExported(text, earlier, link(0)); err != nil {
 		return err
 	}
-	for i, svg := range pictures {
+	for i, svg := range drawn.pictures {
 		if err := disk.WriteOutput(filepath.Join(to, picture(i)), []byte(svg), inputs...); err != nil {
 			return err
 		}
 	}
-	return disk.WriteOutput(text, []byte(l.HandoutIn(say.Printer{Translate: lang.Of(l.Language).T}, right, link)), inputs...)
+	return disk.WriteOutput(text, []byte(drawn.HandoutIn(say.Printer{Translate: lang.Of(l.Language).T}, drawn.right, link)), inputs...)
+}
+
+// DrawnLesson is a lesson for a handout, with the picture and the right choice of each step.
+type DrawnLesson struct {
+	*walkthrough.Lesson
+	pictures   []string
+	right      []int
+	hasAnswers bool
+}
+
+// DrawLesson checks a lesson, and draws it in its own language. Its arguments are those of ExportLesson.
+func (p Picture) DrawLesson(ctx context.Context, l *walkthrough.Lesson, withText, answers bool) (DrawnLesson, error) {
+	if err := l.Check(ctx); err != nil {
+		return DrawnLesson{}, err
+	}
+	l, p.Language = l.For(walkthrough.Audience{Withholds: l.Withholds && !answers}), lang.Of(l.Language)
+	pictures, results, err := p.drawSteps(l, withText, answers)
+	if err := cmp.Or(err, ctx.Err()); err != nil {
+		return DrawnLesson{}, err
+	}
+	right := make([]int, len(results))
+	for i, r := range results {
+		right[i] = r.Right.Number(l.Steps[i].Question)
+	}
+	return DrawnLesson{withOutputs(l, results), pictures, right, answers}, nil
 }
 
 // checkExported refuses to replace a file, unless it belongs to an earlier export. The text of that export then has the link.
@@ -98,9 +111,9 @@ func checkExported(path string, text []byte, link string) error {
 	return nil
 }
 
-// drawLesson returns a picture of the panes after each step, and the result of each step.
+// drawSteps returns a picture of the panes after each step, and the result of each step.
 // Unless answers is set, a question or a task is drawn before its commands run. A closed step gets no picture.
-func (p Picture) drawLesson(l *walkthrough.Lesson, withText, answers bool) (pictures []string, results []lessonstate.Result, err error) {
+func (p Picture) drawSteps(l *walkthrough.Lesson, withText, answers bool) (pictures []string, results []lessonstate.Result, err error) {
 	h, err := p.startLesson(l)
 	if err != nil {
 		return nil, nil, err

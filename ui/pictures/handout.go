@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftviz/cluster/disk"
 	"raftviz/cluster/say"
 	"raftviz/ui/lang"
 	"raftviz/ui/lessons/lessonview"
@@ -72,13 +73,23 @@ type handoutStep struct {
 	Picture, Beginning template.HTML
 }
 
-// handout returns a lesson as an HTML page that loads nothing, for the screen and for paper. pictures and right are
-// those of Picture.drawLesson.
+// WriteHandout writes lessons as one HTML page that loads nothing, for the screen and for paper.
+func WriteHandout(path, title string, all ...DrawnLesson) error {
+	var page bytes.Buffer
+	if err := handoutTemplate.Execute(&page, map[string]any{"Title": title, "Language": all[0].Language, "Lessons": say.Each(all, DrawnLesson.layOut)}); err != nil {
+		return err
+	}
+	inputs := say.Each(all, func(l DrawnLesson) string { return l.File })
+	return disk.WriteOutput(path, []byte(say.Printable(page.String())), append(inputs, "-")...)
+}
+
+// layOut returns what the template needs of a lesson.
 //
 // Without answers, the page has the lesson up to the first question or task. After that, it has these with their
 // commands and screens, and the texts that lead to a later question. A new sheet begins after each question or task,
 // unless the next step only asks about a new cluster.
-func handout(in lang.Language, l *walkthrough.Lesson, pictures []string, right []int, answers bool) ([]byte, error) {
+func (d DrawnLesson) layOut() map[string]any {
+	in, l, pictures, right, answers := lang.Of(d.Language), d.Lesson, d.pictures, d.right, d.hasAnswers
 	var steps []handoutStep
 	questions, tasks, followsOther := 0, 0, false
 	for i, s := range l.Steps {
@@ -114,15 +125,13 @@ func handout(in lang.Language, l *walkthrough.Lesson, pictures []string, right [
 		step.BeginsSheet, followsOther = followsOther && !asksAfresh(&s), s.Question != nil || s.Task != nil
 		steps = append(steps, step)
 	}
-	var page bytes.Buffer
-	err := handoutTemplate.Execute(&page, map[string]any{
+	return map[string]any{
 		"Lesson": l, "Steps": steps, "Answers": answers || questions+tasks == 0,
 		"Name": in.T("Name"), "Step": in.T("Step"), "Mark": in.T("Several boxes can be right."),
 		"Why": in.T("Why do you think so?"), "Happened": in.T("What happened?"),
 		"Task": in.T("Task"), "Moves": in.T("Your moves"), "Solution": in.T("solution:"),
 		"Advice": in.T("Answer each question before you turn the page. The next page can say what has happened."),
-	})
-	return []byte(say.Printable(page.String())), err
+	}
 }
 
 func hasQuestion(s walkthrough.Step) bool { return s.Question != nil }

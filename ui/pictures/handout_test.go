@@ -327,10 +327,11 @@ func TestHandoutsListThePartsOfAGoal(t *testing.T) {
 	t.Parallel()
 	l := parse(t, screentest.TaskLesson)
 	right := []int{-1, -1}
-	worksheet, err := handout(lang.Of("en"), l, []string{"", ""}, right, false)
-	if err != nil {
+	file := filepath.Join(t.TempDir(), "worksheet.html")
+	if err := WriteHandout(file, "", DrawnLesson{l, []string{"", ""}, right, false}); err != nil {
 		t.Fatal(err)
 	}
+	worksheet, _ := os.ReadFile(file)
 	for _, text := range []string{string(worksheet), l.HandoutIn(say.Printer{}, right, func(int) string { return "" })} {
 		if !strings.Contains(text, "the leader is n2") || !strings.Contains(text, "at every step: n3 is up") {
 			t.Errorf("a part is missing:\n%s", text)

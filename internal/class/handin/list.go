@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"raftviz/cluster/grade"
 )
@@ -87,16 +88,29 @@ func (r *Row) add(now Result) {
 	}
 }
 
-// Names returns the name of each student who has a place, by its number. A name can be "". It reads no file.
-func (f *Folder) Names() map[int]string {
+// CountFiles returns the number of the student's files with work, whose time fits.
+func (s *Student) CountFiles(fits func(time.Time) bool) (count int) {
+	defer s.lock()()
+	for _, f := range s.folder.files {
+		hasOnlyHelp := f.Task.Number > 0 && f.Moves == 0
+		if s.owns(f) && !hasOnlyHelp && fits(f.handedIn) {
+			count++
+		}
+	}
+	return count
+}
+
+// Names returns the name and the key of each student who has a place, by its number. Both can be "". It reads no file.
+func (f *Folder) Names() map[int]grade.Header {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	names := map[int]string{}
+	names := map[int]grade.Header{}
 	for _, s := range f.students {
+		name := s.name
 		if s.key != "" {
-			names[s.number] = s.nameOfKey()
+			name = cmp.Or(s.nameOfKey(), s.name, grade.NameOfKey(s.key))
 		}
-		names[s.number] = cmp.Or(names[s.number], s.name)
+		names[s.number] = grade.Header{Student: name, Key: s.key}
 	}
 	delete(names, 0)
 	return names

@@ -1,0 +1,28 @@
+package class
+
+import (
+	"time"
+
+	"raftviz/ui/screen"
+)
+
+// This file tells a guest about the deadline. The server takes late work too, and grade decides what counts.
+
+// isLate reports whether a time is after the deadline.
+func (h *Hall) isLate(at time.Time) bool { return h.Start.Due != nil && at.After(*h.Start.Due) }
+
+// formatDue returns the deadline in a layout of package time, "" for none.
+func (h *Hall) formatDue(m *screen.Model, layout string) string {
+	if h.Start.Due == nil {
+		return ""
+	}
+	return m.F("due %s", h.Start.Due.Format(layout))
+}
+
+// withLateFiles adds to the receipt of a hand-in how many of the guest's files are late.
+func (g *guest) withLateFiles(m *screen.Model, receipt string) string {
+	if late := g.student.CountFiles(g.hall.isLate); late > 0 && receipt != "" {
+		return m.F("%s; %s", receipt, m.Plural(late, "1 of your files is late", "%d of your files are late"))
+	}
+	return receipt
+}

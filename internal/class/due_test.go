@@ -1,0 +1,86 @@
+package class
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"raftviz/walkthrough"
+)
+
+var past, future = time.Date(2020, 3, 21, 17, 0, 0, 0, time.UTC), time.Date(2120, 3, 21, 17, 0, 0, 0, time.UTC)
+
+// readTimes returns the times in the row of the first place.
+func (c *savedClass) readTimes() []string {
+	c.readAnswers()
+	lines := strings.Split(c.readHandIn("answers.csv"), "\n")
+	cells := strings.Split(lines[1], ",")
+	return cells[len(cells)-strings.Count(lines[0], " (time)"):]
+}
+
+// castAt gives the first place a vote from an earlier time on the first question.
+func (c *savedClass) castAt(option int, at time.Time) {
+	c.hall.votes.restoreVote(asked{c.homework[0].Key(), 0}, 1, 1<<(option-1), at)
+}
+
+func TestStudentsSeeTheDeadline(t *testing.T) {
+	c := beginPollAsHomework(t)
+	c.hall.Start.Due = &future
+	anna := c.join("anna")
+	anna.Shows("due 2120-03-21 17:00 UTC")
+	anna.Enter("walk poll")
+	anna.Press("1")
+	anna.Shows("due 03-21 17:00")
+	anna.Lacks("late")
+	if want := "--due 2120-03-21T17:00:00Z"; !strings.Contains(c.hall.Start.formatCommand(), want) {
+		t.Errorf("%q lacks %q", c.hall.Start.formatCommand(), want)
+	}
+}
+
+func TestAnAnswerHasItsTimeAlsoAfterARestart(t *testing.T) {
+	c := beginPollAsHomework(t)
+	anna, before := c.join("anna"), time.Now().Truncate(time.Second)
+	c.castAt(1, past)
+	anna.Enter("walk poll")
+	anna.Press("1", " ", " ", "2") // the same answer again keeps its time
+	c.restart(anna)
+	times := c.readTimes()
+	if second, err := time.Parse(time.RFC3339, times[1]); times[0] != "2020-03-21T17:00:00Z" || err != nil || second.Before(before) {
+		t.Errorf("the times are %q", times)
+	}
+}
+
+func TestALateAnswerIsCalledLateAndReplacesNoPunctualOne(t *testing.T) {
+	c := beginPollAsHomework(t)
+	c.hall.Start.Due = &past
+	anna := c.join("anna")
+	c.castAt(1, past)
+	anna.Enter("walk poll")
+	anna.Press("2")
+	anna.Shows("your teacher gets your earlier answer")
+	anna.Press(" ", " ", "1")
+	anna.Shows("it is late")
+	anna.Press("2", " ")
+	c.jump(anna, pollQuestions, " ")
+	anna.Shows("late answers: 1")
+	if got := c.readAnswers()["1"]; got != ",1,1,1+2,2,2" {
+		t.Errorf("the row is %q", got)
+	}
+}
+
+func TestALateHandInIsCalledLate(t *testing.T) {
+	for due, isLate := range map[time.Time]bool{past: true, future: false} {
+		c := beginSavedClass(t, nil)
+		c.hall.SetHomework([]*walkthrough.Lesson{week5(t)})
+		c.hall.Start.Due = &due
+		anna := c.join("anna")
+		anna.Enter("hand-in Anna", "walk week5")
+		anna.Press("1", " ")
+		anna.openStep(1)
+		for _, line := range []string{"campaign 3; settle", "hand-in"} {
+			if anna.Enter(line); strings.Contains(anna.M.View(), "1 of your files is late") != isLate {
+				t.Errorf("with the deadline %v, %q shows\n%s", due, line, anna.M.View())
+			}
+		}
+	}
+}

@@ -1,0 +1,190 @@
+package gradebook
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"testing"
+	"time"
+
+	"raftviz/internal/gradebook/office"
+	"raftviz/walkthrough"
+)
+
+const (
+	early = "2027-03-21T16:00:00Z"
+	due   = "2027-03-21T17:00:00Z"
+	late  = "2027-03-21T17:00:01Z"
+)
+
+// gradeAnswers returns the table and the notes for some paths, each of which is followed by its text.
+func gradeAnswers(t *testing.T, z Quiz, pathsAndTexts ...string) (table, notes string) {
+	t.Helper()
+	var files []Answers
+	for i := 0; i < len(pathsAndTexts); i += 2 {
+		file, err := ParseAnswers(pathsAndTexts[i], pathsAndTexts[i+1], office.Encoding{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		files = append(files, file)
+	}
+	z.Book, z.Note = New(nil), func(note string) { notes += note + "\n" }
+	if z.Class.people != nil {
+		z.Book.SetStudents(z.Class)
+	}
+	if z.Due != nil {
+		z.Book.AddLateColumn()
+	}
+	z.Enter(t.Context(), files)
+	var b strings.Builder
+	_ = z.Book.WriteCSV(&b)
+	return strings.TrimPrefix(b.String(), "\ufeff"), notes
+}
+
+func TestAQuestionCountsOnce(t *testing.T) {
+	const first = "student,place,week 2: Who? (right: 1),week 4: Why? (right: 2)\nAnna,1,1,2\n"
+	for name, c := range map[string]struct{ second, want string }{
+		"the same":        {first, "2,2"},
+		"a new question":  {"student,place,week 2: Who? (right: 1),week 5: How? (right: 1)\nAnna,1,1,1\n", "3,3"},
+		"moved steps":     {"student,place,week 4: Who? (right: 1),week 6: Why? (right: 2)\nAnna,1,1,2\n", "2,2"},
+		"another title":   {"student,place,week 2: Which? (right: 1)\nAnna,1,1\n", "2,2"},
+		"a repeated one":  {"student,place,week 1: Who? (right: 1),week 2: Who? (right: 1)\nAnna,1,2,1\n", "2,3"},
+		"moved options":   {"student,place,week 2: Who? (right: 3)\nAnna,1,3\n", "2,2"},
+		"a changed vote":  {"student,place,week 2: Who? (right: 1),week 2: Who? (time)\nAnna,1,2," + early + "\n", "1,2"},
+		"an unknown one":  {"student,place,week 7: When? (right: unknown)\nAnna,1,2\n", "2,2"},
+		"a spreadsheet's": {"\"student\";\"place\";\"week 2: Who? (right: 1)\";note\nAnna;1; 1;good\n;;;\n", "2,2"},
+	} {
+		table, _ := gradeAnswers(t, Quiz{}, "answers-2.csv", c.second, "answers.csv", first)
+		if want := "student,total,week: right answers,week: questions\nAnna,0," + c.want + "\n"; table != want {
+			t.Errorf("%s: the table is\n%s", name, table)
+		}
+	}
+}
+
+func TestDifferentAnswersOfOneStudentAreADoubt(t *testing.T) {
+	const headings = "student,place,week 2: Who? (right: 1),week 2: Who? (time)\n"
+	for name, c := range map[string]struct{ first, second, score string }{
+		"two places":         {"Anna,1,2," + due + "\nanna,2,1," + early, "", "0,1"},
+		"an edited cell":     {"Anna,1,2," + early, "Anna,1,1," + early, "1,1"},
+		"two files, no time": {"Anna,1,1,", "Anna,1,2,", "0,1"},
+	} {
+		table, _ := gradeAnswers(t, Quiz{}, "answers-10.csv", headings+c.second, "answers-2.csv", headings+c.first)
+		if !strings.HasSuffix(table, `Anna has another answer to week step 2, and the later one counts",`+c.score+"\n") {
+			t.Errorf("%s: the table is\n%s", name, table)
+		}
+	}
+}
+
+func TestVotersAreMatchedLikeHandIns(t *testing.T) {
+	list, err := ParseList("class.csv", "Name,ID\nAnna Li,00123\nBen Roth,00124\nEva Kern,00125\nOle Berg,00126\nMax Mai,00127\n", nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	z := Quiz{Class: MatchClass(nil, list.People, nil), Keys: []Key{{"SHA256:abc", "Eva Kern"}}}
+	table, notes := gradeAnswers(t, z, "answers.csv", "student,place,week 2 (right: 1),key\n"+
+		"li anna,1,1,\nBen,2,1,\nold name,3,1,SHA256:abc\n'00126,4,1,\nNobody Here,5,,\nMax Mai Junior,6,1,\n")
+	const want = `student,total,doubts,ID,week: right answers,week: questions
+Anna Li,0,,00123,1,1
+Ben Roth,0,"answers.csv, place 2 ""Ben"": it counts for nobody: it fits no student of the class list; a part of the name fits Ben Roth",00124,0,1
+Eva Kern,0,,00125,1,1
+Ole Berg,0,,00126,1,1
+Max Mai,0,"answers.csv, place 6 ""Max Mai Junior"": it counts for Max Mai, but ""junior"" is left over in ""Max Mai Junior""",00127,1,1
+`
+	if table != want || strings.Contains(notes, "Nobody") {
+		t.Errorf("the table is\n%s%s", table, notes)
+	}
+}
+
+func TestALateAnswerIsListedAndGetsNoPoint(t *testing.T) {
+	deadline, _ := time.Parse(time.RFC3339, due)
+	table, notes := gradeAnswers(t, Quiz{Due: &deadline}, "answers.csv",
+		"student,place,week 2 (right: 1),week 2 (time)\nAnna,1,1,"+due+"\nBen,2,1,"+late+"\nEva,3,1,\n")
+	const want = "student,total,late,week: right answers,week: questions\nAnna,0,,1,1\nBen,0,week step 2 (1 of 1 points at 2027-03-21 17:00:01),0,1\nEva,0,,1,1\n"
+	if table != want || notes != "some answers have no time, and count\n" {
+		t.Errorf("the table is\n%s%s", table, notes)
+	}
+}
+
+func TestTheLessonsSupplyTheirOrderAndMissingRightAnswers(t *testing.T) {
+	var z Quiz
+	for _, file := range []string{"01-b.md", "02-a.md"} {
+		l, err := walkthrough.Parse(file, "+++\ntitle = 'T'\nlang = 'en'\nminutes = 1\n+++\n## Who?\n```question ordered several\nWho?\n- [x] a\n- b\n- [x] c\n```\n")
+		if err != nil {
+			t.Fatal(err)
+		}
+		z.Lecture.Lessons = append(z.Lecture.Lessons, l)
+	}
+	table, notes := gradeAnswers(t, z, "answers.csv", "student,place,other 1 (right: 1),'02-a 1: Who? (right: not shown yet),'01-b 1: Who? (right: 2),"+
+		"a 1: Why? (right: unknown),a 0: Who? (right: unknown),a 2: Who? (right: unknown)\nAnna,1,1,1+3,1+3,1+3,1+3,1+3\n")
+	const want = "student,total,b: right answers,b: questions,a: right answers,a: questions,other: right answers,other: questions\nAnna,0,0,1,1,1,1,1\n"
+	if table != want || strings.Count(notes, "its right answer is unknown") != 3 {
+		t.Errorf("the table is\n%s%s", table, notes)
+	}
+}
+
+func TestADamagedFileOfAnswersIsAnError(t *testing.T) {
+	for row, want := range map[string]string{
+		"Anna,1,x,":                "row 2, week 2: \"x\"",
+		"Anna,1,1,21.03.2027 9:00": "21.03.2027 9:00",
+		"Anna,1":                   "line 2",
+		"J\xfcrgen,1,1,":           "--encoding",
+	} {
+		_, err := ParseAnswers("answers.csv", "student,place,week 2 (right: 1),week 2 (time)\n"+row, office.Encoding{})
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%q: %v", row, err)
+		}
+	}
+}
+
+func TestAStudentsUploadIsNoFileOfTheClass(t *testing.T) {
+	guessed := Class{Students: []string{"Anna Li"}}
+	for file, want := range map[[2]string]bool{
+		{"hw", "hw/answers.csv"}:                                           false,
+		{".", "answers-2.csv"}:                                             false,
+		{"hw", "hw/week 1/answers.csv"}:                                    false,
+		{"/home/anna-li/cs/hw", "/home/anna-li/cs/hw/answers.csv"}:         false,
+		{"hw", "hw/anna-li/answers.csv"}:                                   true,
+		{"hw/anna-li", "hw/anna-li/answers.csv"}:                           true,
+		{"hw", "hw/Ben Roth_4711_assignsubmission_file_/answers.csv"}:      true,
+		{"hw.zip", "hw.zip/Anna Li_12_assignsubmission_file_/answers.csv"}: true,
+	} {
+		if got := guessed.IsOfStudent(File{Root: file[0], Path: file[1]}); got != want {
+			t.Errorf("%q: %v", file, got)
+		}
+	}
+}
+
+// Each file is a copy of the ledger at some moment. The expected scores come from the votes alone.
+func TestScoresEqualAPlainLedger(t *testing.T) {
+	const students, questions = 4, 5
+	for seed := range uint64(50) {
+		r := rand.New(rand.NewPCG(seed, 0))
+		var choices, times [students][questions]string
+		var files []string
+		for file := range 1 + r.IntN(4) {
+			for second := range 8 {
+				s, q := r.IntN(students), r.IntN(questions)
+				choices[s][q], times[s][q] = fmt.Sprint(1+r.IntN(2)), time.Unix(int64(file*8+second), 0).Format(time.RFC3339)
+			}
+			text := "student,place"
+			for _, ending := range []string{"(right: 2)", "(time)"} {
+				for q := range questions {
+					text += fmt.Sprintf(",week %d: A tick %s", q+1, ending)
+				}
+			}
+			for s := range students {
+				text += fmt.Sprintf("\n%c,%d,%s,%s", 'A'+s, s, strings.Join(choices[s][:], ","), strings.Join(times[s][:], ","))
+			}
+			files = append(files, fmt.Sprintf("%d-%d.csv", r.IntN(9), file), text)
+		}
+		want := "student,total,week: right answers,week: questions\n"
+		for s := range students {
+			if all := strings.Join(choices[s][:], ""); all != "" {
+				want += fmt.Sprintf("%c,0,%d,%d\n", 'A'+s, strings.Count(all, "2"), questions)
+			}
+		}
+		if table, _ := gradeAnswers(t, Quiz{}, files...); table != want {
+			t.Fatalf("seed %d: the table is\n%swant\n%s", seed, table, want)
+		}
+	}
+}
