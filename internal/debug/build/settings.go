@@ -3,24 +3,34 @@ package build
 import (
 	"encoding/json"
 	"errors"
+	"go/version"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
+
+	"raftviz/cluster/say"
 )
 
 // goSettings has variables of "go env".
-type goSettings struct{ GOMOD, GOWORK, GOMODCACHE, GOFLAGS, GOROOT string }
+type goSettings struct{ GOMOD, GOWORK, GOMODCACHE, GOFLAGS, GOROOT, GOVERSION string }
+
+// oldestGo is the first version with the scheduler's counters, which the agent reads. The build constraints of the agent and
+// of the hooks name it too.
+const oldestGo = "1.26"
 
 // readSettings asks Go for the user's settings, and chooses the package net and the go.mod of the build.
 func (b *builder) readSettings() error {
-	output, err := b.runGo("env", "-json", "GOMOD", "GOWORK", "GOMODCACHE", "GOFLAGS", "GOROOT")
+	output, err := b.runGo("env", "-json", "GOMOD", "GOWORK", "GOMODCACHE", "GOFLAGS", "GOROOT", "GOVERSION")
 	if err != nil {
 		return errCompile(err)
 	}
 	if err := json.Unmarshal(output, &b.settings); err != nil {
 		return err
+	}
+	if name, _, _ := strings.Cut(b.settings.GOVERSION, " "); version.IsValid(name) && version.Compare(name, "go"+oldestGo) < 0 {
+		return say.Errorf("the program would be built with %s; install Go %s or later", name, oldestGo)
 	}
 	if b.loopback, err = b.bindToLoopback(); err != nil {
 		return err

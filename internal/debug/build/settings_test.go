@@ -3,6 +3,9 @@
 package build
 
 import (
+	"errors"
+	"fmt"
+	"io/fs"
 	"os"
 	"slices"
 	"strings"
@@ -20,6 +23,42 @@ func TestTheLastValueOfAFlagCounts(t *testing.T) {
 	} {
 		if got := (goSettings{GOFLAGS: flags}).flag("modfile"); got != want {
 			t.Errorf("%q names the file %q, want %q", flags, got, want)
+		}
+	}
+}
+
+func TestAnOldGoIsRefusedInOneLine(t *testing.T) {
+	for name, want := range map[string]string{
+		"go1.25.9":         "the program would be built with go1.25.9; install Go 1.26 or later",
+		"go1.9 X:regabi":   "the program would be built with go1.9; install Go 1.26 or later",
+		"go1.26.0":         "",
+		"go1.26rc1":        "",
+		"go1.100.1":        "",
+		"devel go1.28-abc": "",
+	} {
+		root := t.TempDir()
+		script := fmt.Sprintf("#!/bin/sh\necho '{\"GOVERSION\": %q, \"GOROOT\": %q, \"GOMODCACHE\": \"/cache\"}'\n", name, root)
+		if err := errors.Join(os.WriteFile(root+"/go", []byte(script), 0o700), os.MkdirAll(root+"/src/net", 0o700)); err != nil {
+			t.Fatal(err)
+		}
+		writeFile(t, root+"/src/net/ipsock_posix.go", "package net\nfunc internetSocket() {}\n")
+		t.Setenv("PATH", root)
+		got := ""
+		if err := (&builder{ctx: t.Context(), dir: root, work: t.TempDir()}).readSettings(); err != nil {
+			got = err.Error()
+		}
+		if got != want {
+			t.Errorf("with %s, the error is %q, want %q", name, got, want)
+		}
+	}
+}
+
+func TestTheAgentAndTheHooksAskForTheOldestGo(t *testing.T) {
+	names, _ := fs.Glob(sources, "*/*.go") // the pattern is valid
+	for _, name := range names {
+		constraint, _, _ := strings.Cut(embedded(name), "\n")
+		if !strings.HasSuffix(name, "_test.go") && !strings.HasSuffix(constraint, " go"+oldestGo) {
+			t.Errorf("%s begins with %q, want the constraint go%s", name, constraint, oldestGo)
 		}
 	}
 }

@@ -1,4 +1,4 @@
-//go:build unix && go1.22
+//go:build unix && go1.26
 
 // Package agent runs inside a user's program. It does the commands of raftviz, and reports what the program does. The
 // hooks in raft, wal and rafthttp and the marks in the user's loop call it. raftviz itself only embeds its source.

@@ -1,4 +1,4 @@
-//go:build unix && go1.22
+//go:build unix && go1.26
 
 package agent
 
@@ -208,14 +208,14 @@ func TestAPeerIsActiveWhileItIsConnected(t *testing.T) {
 
 func TestTheStateOfAGoroutineSaysWhetherItWaits(t *testing.T) {
 	for state, want := range map[string]bool{
-		"chan receive, 2 minutes]:":                 true,
-		"sync.Mutex.Lock]:":                         true,
-		"IO wait]:":                                 true,
-		"runnable]:":                                false,
-		"syscall]:\nsyscall.Fsync(":                 false,
-		"syscall]:\nos/signal.signal_recv()":        true,
-		"semacquire]:\nruntime.gcStart(":            false,
-		"semacquire]:\nsync.(*WaitGroup).Wait(0x1)": true,
+		"chan receive, 2 minutes]:":          true,
+		"sync.Mutex.Lock]:":                  true,
+		"IO wait]:":                          true,
+		"runnable]:":                         false,
+		"syscall]:\nsyscall.Fsync(":          false,
+		"syscall]:\nos/signal.signal_recv()": true,
+		"semacquire]:\nruntime.gcStart(":     false,
+		"sync.WaitGroup.Wait]:":              true,
 	} {
 		if got := isWaiting(state); got != want {
 			t.Errorf("%q: got %v", state, got)

@@ -1,4 +1,4 @@
-//go:build unix && go1.22
+//go:build unix && go1.26
 
 package agent
 
@@ -22,7 +22,7 @@ func procPin() int
 //go:linkname procUnpin runtime.procUnpin
 func procUnpin()
 
-// writingFlag is the field that Go sets in a map during a write. The maps before Go 1.24 have none.
+// writingFlag is the field that Go sets in a map during a write. It is private, so a later Go can rename it.
 var writingFlag, hasWritingFlag = findWritingFlag()
 
 // findWritingFlag follows the fields from an iterator to the runtime's type of a map.

@@ -1,4 +1,4 @@
-//go:build unix && go1.22
+//go:build unix && go1.26
 
 package agent
 
@@ -9,7 +9,7 @@ import (
 	"sync/atomic"
 )
 
-// The stacks of all goroutines take half the time of a step. From Go 1.26 on, the scheduler's counters show the usual case
+// The stacks of all goroutines take half the time of a step. The scheduler's counters show the usual case
 // without them: nothing else runs. They count a goroutine that waits for the garbage collector as waiting, so the collector
 // runs between two commands.
 
@@ -44,12 +44,8 @@ func spawn(do func()) {
 	}()
 }
 
-// countGoroutines returns the zero value if this version of Go does not count them.
 func countGoroutines() goroutines {
 	metrics.Read(counters)
-	if counters[0].Value.Kind() != metrics.KindUint64 {
-		return goroutines{}
-	}
 	value := func(i int) uint64 { return counters[i].Value.Uint64() }
 	return goroutines{running: value(0), runnable: value(1), outsideGo: value(2), ended: value(3) - value(4) - spawnedEnded.Load()}
 }

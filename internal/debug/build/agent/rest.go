@@ -1,4 +1,4 @@
-//go:build unix && go1.22
+//go:build unix && go1.26
 
 package agent
 
@@ -88,11 +88,8 @@ func survey() (a activity) {
 
 // isWaiting reads the state of a goroutine, which its frames follow.
 func isWaiting(state string) bool {
-	switch {
-	case strings.HasPrefix(state, "syscall"):
+	if strings.HasPrefix(state, "syscall") {
 		return strings.Contains(state, signalFrame)
-	case strings.HasPrefix(state, "semacquire"): // the garbage collector has this state too
-		return strings.Contains(state, "sync.(*WaitGroup).Wait(")
 	}
 	return slices.ContainsFunc(waitingStates, func(prefix string) bool { return strings.HasPrefix(state, prefix) })
 }
