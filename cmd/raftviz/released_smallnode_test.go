@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"encoding/json"
 	"fmt"
 	"net"
 	"net/http"
@@ -55,10 +56,32 @@ func isDialed(ts *testscript.TestScript, _ bool, args []string) {
 	ts.Check(conn.Close())
 }
 
-// buildSmallNode is the command buildnode FILE. It builds today's small node with the test's own environment, which
-// names Go's caches.
+// buildSmallNode is the command buildnode FILE [upgraded]. It builds today's small node with the test's own environment,
+// which names Go's caches.
 func buildSmallNode(ts *testscript.TestScript, _ bool, args []string) {
-	if out, err := exec.Command("go", "build", "-o", ts.MkAbs(args[0]), "raftviz/cluster/program/smallnode").CombinedOutput(); err != nil {
+	build := []string{"build", "-o", ts.MkAbs(args[0])}
+	if len(args) > 1 {
+		build = append(build, "-overlay", writeUpgradeOverlay(ts))
+	}
+	if out, err := exec.Command("go", append(build, smallNodeSource)...).CombinedOutput(); err != nil {
 		ts.Fatalf("%v: %s", err, out)
 	}
+}
+
+const smallNodeSource = "../../cluster/program/smallnode"
+
+// writeUpgradeOverlay takes the step for folders of 0.7.0: it adds upgrade.go, and replaces one call in main.go. It returns
+// the argument for -overlay.
+func writeUpgradeOverlay(ts *testscript.TestScript) string {
+	source, err := os.ReadFile(smallNodeSource + "/main.go")
+	ts.Check(err)
+	upgraded := strings.Replace(string(source), "refuseOldFolder()", "readURLFiles()", 1)
+	ts.Check(os.WriteFile(ts.MkAbs("main.go"), []byte(upgraded), 0o600))
+	overlay, err := json.Marshal(map[string]map[string]string{"Replace": {
+		smallNodeSource + "/upgrade.go": "smallnode/upgrade.go.txt",
+		smallNodeSource + "/main.go":    ts.MkAbs("main.go"),
+	}})
+	ts.Check(err)
+	ts.Check(os.WriteFile(ts.MkAbs("overlay.json"), overlay, 0o600))
+	return ts.MkAbs("overlay.json")
 }

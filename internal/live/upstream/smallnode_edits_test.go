@@ -12,7 +12,7 @@ import (
 
 // These tests change the small node's files, and run the result.
 
-// edit replaces a text in a file. An empty old text stands for the whole file, which is deleted if new is empty too.
+// edit replaces a text in a file. An empty old text stands for the whole file.
 type edit struct{ file, old, new string }
 
 // buildEdited gives all nodes a program with edits.
@@ -36,25 +36,21 @@ func (s *scenario) buildEdited(edits ...edit) {
 
 func (s *scenario) apply(path string, e edit) {
 	s.Helper()
-	switch {
-	case e.old == "" && e.new == "":
-		s.must(os.Remove(path))
-	case e.old == "":
+	if e.old == "" {
 		s.must(os.WriteFile(path, []byte(e.new), 0o600))
-	default:
-		text, err := os.ReadFile(path)
-		s.must(err)
-		if strings.Count(string(text), e.old) != 1 {
-			s.Fatalf("%s does not have %q once", e.file, e.old)
-		}
-		s.must(os.WriteFile(path, []byte(strings.Replace(string(text), e.old, e.new, 1)), 0o600))
+		return
 	}
+	text, err := os.ReadFile(path)
+	s.must(err)
+	if strings.Count(string(text), e.old) != 1 {
+		s.Fatalf("%s does not have %q once", e.file, e.old)
+	}
+	s.must(os.WriteFile(path, []byte(strings.Replace(string(text), e.old, e.new, 1)), 0o600))
 }
 
-// takeNewCommand does what a reader does: it deletes upgrade.go, and adds a command in store.go and http.go.
+// takeNewCommand does what a reader does: it adds a command in store.go and http.go.
 func takeNewCommand(s *scenario) {
 	s.buildEdited(
-		edit{file: "upgrade.go"},
 		edit{"store.go", "= iota\n", "= iota\nopDelete\n"},
 		edit{"store.go", "\tcase opPut:", "case opDelete:\nold := s.values[c.Key]\ndelete(s.values, c.Key)\nreturn result{body: old}\ncase opPut:"},
 		edit{"http.go", "\tdefault:\n\t\thttp.Error(w, usage", `case r.Method == http.MethodDelete:

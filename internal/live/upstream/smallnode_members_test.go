@@ -53,7 +53,11 @@ func keepFactsAboutMembers(s *scenario) {
 	s.treats(p.node, 3, asRemoved)
 }
 
+// readOldFolder takes the step of docs/upgrading.md for folders of 0.7.0.
 func readOldFolder(s *scenario) {
+	upgrade, err := os.ReadFile("../../../cmd/raftviz/smallnode/upgrade.go.txt")
+	s.must(err)
+	s.buildEdited(edit{file: "upgrade.go", new: string(upgrade)}, edit{"main.go", "refuseOldFolder()", "readURLFiles()"})
 	p := newPlayedLeader(s)
 	p.ask(snapshotAt(2, 10, 1, 3))
 	for name, content := range map[string]string{"url-3": s.unusedURL(), "url-4": "removed"} {

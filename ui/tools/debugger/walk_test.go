@@ -25,11 +25,10 @@ import (
 	"raftviz/ui/screen/status"
 )
 
-// buildSmallNode builds the files of the small node, without the one for older versions.
+// buildSmallNode builds the files of the small node.
 func buildSmallNode(t testing.TB, edits ...string) builtNode {
 	return buildFiles(t, func() {
 		succeed(t, os.CopyFS("node", smallnode.SmallNodeFiles()))
-		succeed(t, os.Remove("node/upgrade.go"))
 		for _, file := range []string{"node/store.go", "node/raft.go"} {
 			code, err := os.ReadFile(file)
 			succeed(t, err)
