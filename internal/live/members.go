@@ -175,15 +175,22 @@ func (m *members) load(dir string) error {
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
-	file := map[view.NodeID]known{}
+	var file map[view.NodeID]struct {
+		known
+		Removed *bool `json:"removed"` // nil in the file of an older release
+	}
 	if err == nil {
 		err = json.Unmarshal(data, &file)
 	}
 	if err != nil {
 		return say.Errorf("data directory %q: %s cannot be read: %v; restore or remove the file", dir, fileName, err)
 	}
-	m.lacksRemovals = !strings.Contains(string(data), `"removed"`)
-	for id, k := range file {
+	m.lacksRemovals = true
+	for id, stored := range file {
+		k := stored.known
+		if stored.Removed != nil {
+			k.Removed, m.lacksRemovals = *stored.Removed, false
+		}
 		if err := CheckURL(k.URL); err != nil || id < 1 || id > view.MaxNodes {
 			return say.Errorf("data directory %q: %s is damaged: it has member %d with the URL %q; restore or remove the file", dir, fileName, id, k.URL)
 		}

@@ -67,6 +67,25 @@ func TestARestartedMemberKnowsWhoWasRemoved(t *testing.T) {
 	}
 }
 
+func TestOnlyTheFieldRemovedShowsTheAgeOfTheFile(t *testing.T) {
+	t.Parallel()
+	for fields, want := range map[string]struct{ isOld, isRemoved bool }{
+		`"promised": true`:  {isOld: true},
+		`"note": "removed"`: {isOld: true},
+		`"removed": false`:  {},
+		`"removed": true`:   {isRemoved: true},
+	} {
+		dir, m := t.TempDir(), &members{byID: map[view.NodeID]member{}}
+		text := `{"2": {"url": "http://127.0.0.1:1", ` + fields + `}}`
+		if err := errors.Join(os.WriteFile(filepath.Join(dir, fileName), []byte(text), 0o600), m.load(dir)); err != nil {
+			t.Fatal(err)
+		}
+		if m.lacksRemovals != want.isOld || m.get(2).Removed != want.isRemoved {
+			t.Errorf("%s is old: %v, and has %+v; want %+v", text, m.lacksRemovals, m.get(2), want)
+		}
+	}
+}
+
 func TestAMemberThatJoinsWithASnapshotLearnsWhoWasRemoved(t *testing.T) {
 	t.Parallel()
 	p := withoutThird(t, 100)
