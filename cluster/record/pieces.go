@@ -1,11 +1,12 @@
 package record
 
 import (
-	"bufio"
-	"bytes"
-	"encoding/json"
+	"cmp"
+	jsonv1 "encoding/json"
+	"encoding/json/jsontext"
+	"encoding/json/v2"
+	"errors"
 	"io"
-	"strings"
 
 	"raftviz/cluster/view"
 )
@@ -13,74 +14,63 @@ import (
 // WriteView writes v as a View, in one line of JSON. It converts and encodes one entry, key or message
 // at a time, so it needs little memory even if the client reads slowly and the nodes store much data.
 func WriteView(to io.Writer, v *view.View) error {
-	w := newPieceWriter(to)
-	rest := w.list(w.encode(withoutLists(v)), `"nodes":[`, func(next func()) {
+	w := &pieceWriter{encoder: jsontext.NewEncoder(to, jsonv1.DefaultOptionsV1(), jsontext.EscapeForHTML(false))}
+	whole := withoutLists(v)
+	nodes := streamField(&whole.Nodes, jsontext.BeginArray, jsontext.EndArray, func() {
 		for _, n := range v.Nodes {
-			next()
-			w.node(n)
+			w.writeNode(n)
 		}
 	})
-	rest = w.list(rest, `"messages":[`, func(next func()) {
+	messages := streamField(&whole.Messages, jsontext.BeginArray, jsontext.EndArray, func() {
 		for _, m := range v.Messages {
-			next()
-			w.WriteString(w.encode(InFlight(m)))
+			w.write(InFlight(m))
 		}
 	})
-	w.WriteString(rest + "\n")
-	return w.Flush()
+	w.write(whole, nodes, messages)
+	return w.err
 }
 
-// pieceWriter writes JSON. It writes long lists element by element, so that a list is never in memory as a
-// whole. Only Flush returns an error: the first one.
+// pieceWriter writes JSON in the same form as the command "raftviz run --json". It keeps the first error.
 type pieceWriter struct {
-	*bufio.Writer
-	piece   bytes.Buffer
-	encoder *json.Encoder // writes to piece
+	encoder *jsontext.Encoder
+	err     error
 }
 
-func newPieceWriter(to io.Writer) *pieceWriter {
-	w := &pieceWriter{Writer: bufio.NewWriter(to)}
-	w.encoder = json.NewEncoder(&w.piece)
-	w.encoder.SetEscapeHTML(false)
-	return w
-}
-
-// node writes a node as a WholeNode.
-func (w *pieceWriter) node(n *view.Node) {
-	rest := w.list(w.encode(WithoutLog(n)), `"log":[`, func(next func()) {
+// writeNode writes a node as a WholeNode.
+func (w *pieceWriter) writeNode(n *view.Node) {
+	whole := WithoutLog(n)
+	log := streamField(&whole.Log, jsontext.BeginArray, jsontext.EndArray, func() {
 		for i := n.Log.First(); i <= n.Log.Last(); i++ {
-			next()
-			w.WriteString(w.encode(EntryOf(n.Log.Entry(i))))
+			w.write(EntryOf(n.Log.Entry(i)))
 		}
 	})
-	rest = w.list(rest, `"kv":{`, func(next func()) {
+	store := streamField(&whole.KV, jsontext.BeginObject, jsontext.EndObject, func() {
 		for key, value := range n.KV.All {
-			next()
-			w.WriteString(w.encode(key) + ":" + w.encode(value))
+			w.write(key)
+			w.write(value)
 		}
 	})
-	w.WriteString(rest)
+	w.write(&whole, log, store)
 }
 
-// list writes the first part of a document that has an empty list, and fills this list. beginning is the text
-// before the first element, such as `"log":[`. The function elements writes the elements, and must call next
-// before each of them. list returns the rest of the document, which the caller must write.
-//
-// A string in the document cannot contain beginning, because JSON escapes the quotes in strings.
-func (w *pieceWriter) list(document, beginning string, elements func(next func())) (rest string) {
-	before, rest, _ := strings.Cut(document, beginning)
-	w.WriteString(before + beginning)
-	separator := ""
-	elements(func() {
-		w.WriteString(separator)
-		separator = ","
+// write writes the next value, unless a write has failed. streamed has results of streamField.
+func (w *pieceWriter) write(value any, streamed ...*json.Marshalers) {
+	if w.err == nil {
+		err := json.MarshalEncode(w.encoder, value, json.WithMarshalers(json.JoinMarshalers(streamed...)))
+		w.err = cmp.Or(w.err, err)
+	}
+}
+
+// streamField returns a marshaler for one field. It calls writeElements between two tokens, in place of the field's value.
+func streamField[T any](field *T, begin, end jsontext.Token, writeElements func()) *json.Marshalers {
+	return json.MarshalToFunc(func(e *jsontext.Encoder, found *T) error {
+		if found != field {
+			return errors.ErrUnsupported // another field of this type keeps its value
+		}
+		if err := e.WriteToken(begin); err != nil {
+			return err
+		}
+		writeElements()
+		return e.WriteToken(end)
 	})
-	return rest
-}
-
-// encode returns a value as JSON, in the same form as the command "raftviz run --json".
-func (w *pieceWriter) encode(value any) string {
-	w.piece.Reset()
-	_ = w.encoder.Encode(value) // all values here can be encoded
-	return strings.TrimSuffix(w.piece.String(), "\n")
 }

@@ -2,7 +2,9 @@ package record_test
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
+	"io"
 	"strings"
 	"testing"
 
@@ -16,7 +18,8 @@ func TestWriteViewWritesTheSameBytesAsEncodingJSON(t *testing.T) {
 	s := session.New("")
 	defer s.Close()
 	for _, line := range []string{
-		"cluster nodes=3", "settle", "campaign 1", "put b <1>", "settle", `put '"log":[' '"kv":{'`, "put a 2", "run 9", "crash 2", "remove 3", "settle",
+		"cluster nodes=3", "settle", "campaign 1", "put b <1>", "settle", `put '"log":[' '"kv":{'`, "put a 2",
+		"put a\u2028&é 3", "run 9", "crash 2", "remove 3", "settle",
 	} {
 		if _, err := s.Do(line); err != nil {
 			t.Fatalf("%s: %v", line, err)
@@ -42,6 +45,19 @@ func encodeWhole(t *testing.T, v *view.View) string {
 		t.Fatal(err)
 	}
 	return out.String()
+}
+
+func TestWriteViewReturnsTheErrorOfTheClient(t *testing.T) {
+	s := session.New("")
+	defer s.Close()
+	if _, err := s.Do("cluster nodes=3"); err != nil {
+		t.Fatal(err)
+	}
+	client, to := io.Pipe()
+	client.Close()
+	if err := record.WriteView(to, s.Lab().View()); !errors.Is(err, io.ErrClosedPipe) {
+		t.Errorf("the error is %v", err)
+	}
 }
 
 // slowWriter calls beforeFirst before the first write.
