@@ -1,7 +1,6 @@
 package userfile
 
 import (
-	"fmt"
 	"io"
 	"strings"
 
@@ -44,15 +43,8 @@ func (k Kind) Read(name string, r io.Reader) (string, error) {
 	case strings.Contains(text, "\x00"):
 		return "", say.Errorf("%s: is a binary file; %s is UTF-8 text", name, k.Noun)
 	case tooLarge:
-		return "", say.Errorf("%s: is too large; %s has at most %s", name, k.Noun, size(k.MaxBytes))
+		return "", say.Errorf("%s: is too large; %s has at most %s", name, k.Noun, say.Size(k.MaxBytes))
 	}
 	const byteOrderMark, endOfDOSFile = "\ufeff", "\x1a"
 	return lineEnds.Replace(strings.TrimSuffix(strings.TrimLeft(text, byteOrderMark), endOfDOSFile)), nil
-}
-
-func size(bytes int) string {
-	if bytes < 1<<20 {
-		return fmt.Sprintf("%d KiB", bytes>>10)
-	}
-	return fmt.Sprintf("%d MiB", bytes>>20)
 }
