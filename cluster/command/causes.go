@@ -88,7 +88,8 @@ func whyReady(l *cluster.Lab, at int, node string, number int) (say.Sayer, error
 	return readycause.WhyReady(l.Kept(), at, id), nil
 }
 
-// whyLeader returns the output of "why leader". Released scripts can have a number after it, which has no meaning.
+// whyLeader returns the output of "why leader". A number after it has no meaning. It is no error, because a stored
+// lesson can have it, and a command that fails would stop that lesson.
 func whyLeader(l *cluster.Lab, at, number int) say.Sayer {
 	if number == 0 {
 		return whySubject(l, at, whycause.Subject{})

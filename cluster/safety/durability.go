@@ -151,7 +151,7 @@ func (c *Checker) firstLost(commits byIndex[commit], n *view.Node, was *view.Log
 }
 
 // LostCommit returns the first violation of durability up to a step that follows from a reported leader without a committed
-// entry, nil for none. Check does not return it, because released scripts run on in that step.
+// entry, nil for none. Check does not return it, because saved sessions run on in that step.
 func (c *Checker) LostCommit(at int) *view.Violation {
 	if v := c.durability.lostCommit; v != nil && v.Steps[1] <= at {
 		return v
