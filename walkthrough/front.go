@@ -86,15 +86,15 @@ func (p *parser) front(matter string) {
 
 // tomlError adds an error of the TOML decoder to the errors of the lesson, with the line where it occurred.
 func (p *parser) tomlError(matter string, err error) {
-	var unknown *toml.StrictMissingError
-	var at *toml.DecodeError
+	unknown, hasUnknown := errors.AsType[*toml.StrictMissingError](err)
+	at, hasPlace := errors.AsType[*toml.DecodeError](err)
 	switch {
-	case errors.As(err, &unknown):
+	case hasUnknown:
 		for _, e := range unknown.Errors {
 			row, _ := e.Position()
 			p.wrong(row, say.Errorf("unknown setting %s; allowed are title, lang, minutes, cluster, needs, withhold", excerpt(strings.Join(e.Key(), "."))))
 		}
-	case errors.As(err, &at):
+	case hasPlace:
 		row, _ := at.Position()
 		if _, value, _ := strings.Cut(strings.Split(matter, "\n")[row-1], "="); strings.IndexAny(strings.TrimSpace(value), "“”„‘’") == 0 {
 			p.wrong(row, say.Errorf(`this quote is curly; write a text between two "`)) // the decoder names only its first byte

@@ -304,9 +304,10 @@ func (p *parser) option(source string, line int) (o Option) {
 	if !strings.Contains(source, mark) {
 		mark = wideConditionMark
 	}
-	switch at, box := strings.LastIndex(source, mark), checkbox.FindStringSubmatch(source); {
-	case at >= 0:
-		source, o.Right = source[:at], strings.TrimSpace(source[at+len(mark):])
+	before, right, hasMark := strings.CutLast(source, mark)
+	switch box := checkbox.FindStringSubmatch(source); {
+	case hasMark:
+		source, o.Right = before, strings.TrimSpace(right)
 		if c, err := condition.Compile(o.Right); err != nil {
 			p.wrong(line, err)
 		} else {

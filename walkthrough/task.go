@@ -203,10 +203,10 @@ func (p *parser) checksAndHints(lines []string, first int) {
 // conditions.
 func (p *parser) hint(source string, line int) {
 	var done *condition.Condition
-	if at := strings.LastIndex(source, conditionMark); at >= 0 {
+	if text, end, hasMark := strings.CutLast(source, conditionMark); hasMark {
 		var err error
-		if done, err = condition.Compile(strings.TrimSpace(source[at+len(conditionMark):])); err == nil {
-			source = source[:at]
+		if done, err = condition.Compile(strings.TrimSpace(end)); err == nil {
+			source = text
 			p.refuseMistake(line, done.Mistake())
 		} else {
 			p.warn(line, say.Errorf(`the hint is shown with its end, because no condition follows "::": %w`, err))

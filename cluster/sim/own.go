@@ -87,9 +87,8 @@ func (o ownNodes) runStartStage(m *Member) error {
 	s := view.Step{Kind: view.KindStage, Stage: m.Now.Stage, Node: m.ID}
 	n := m.starting
 	err := n.RunStart()
-	var damaged *disk.Damaged
-	switch {
-	case errors.As(err, &damaged):
+	switch damaged, isDamaged := errors.AsType[*disk.Damaged](err); {
+	case isDamaged:
 		_ = n.Files().Close()
 		o.Starter.foundDamage(m, damaged)
 	case err == nil && n.Stage() == view.NoStage:

@@ -172,8 +172,8 @@ func (e *evidence) hasID() bool {
 // longerLogin objects if the end of Blackboard's title can be the beginning of the login.
 func (s *survey) longerLogin(e *evidence, _ int) objection {
 	title := e.upload.title
-	end := title[strings.LastIndex(title, "_")+1:]
-	if end == title || isNumber(end) || isContent(end) || s.isShared(placedWord{plain: title}) {
+	_, end, hasParts := strings.CutLast(title, "_")
+	if !hasParts || isNumber(end) || isContent(end) || s.isShared(placedWord{plain: title}) {
 		return objection{}
 	}
 	return objection{reason: fmt.Sprintf("the login can also be %s_%s", end, e.upload.login)}
