@@ -32,8 +32,8 @@ func TestCheckRecordsEachViolationOnce(t *testing.T) {
 	if err := l.Sim.Log.Record(view.Step{Kind: view.KindRequest, Node: 1}); err != nil {
 		t.Fatal(err)
 	}
-	var found *Violated
-	if err := act.Check(l.Sim); !errors.As(err, &found) || found.Property != view.Linearizability || found.Steps[1] != before {
+	err = act.Check(l.Sim)
+	if found, ok := errors.AsType[*Violated](err); !ok || found.Property != view.Linearizability || found.Steps[1] != before {
 		t.Fatalf("Check returns %v, want a violation of linearizability that ends at step %d", err, before)
 	}
 	s := l.Step(l.Len() - 1)

@@ -514,8 +514,7 @@ func TestTheClusterContinuesAfterItsOnlyNodeCrashed(t *testing.T) {
 		t.Errorf("n1 has %v", l.View().Node(1).KV.Map())
 	}
 	do(t, act.CrashAt(l.Sim, 1, view.Send, false))
-	var timeout *view.Timeout
-	if err := act.Until(l.Sim, func(v *view.View) (bool, error) { return false, nil }, 30); !errors.As(err, &timeout) {
+	if err := act.Until(l.Sim, func(v *view.View) (bool, error) { return false, nil }, 30); !errors.As(err, new(*view.Timeout)) {
 		t.Errorf("error is %v", err)
 	}
 	if err := act.Run(l.Sim, 1); l.View().Node(1).Up == (err != nil) {

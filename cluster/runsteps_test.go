@@ -78,8 +78,7 @@ func TestUntilEndsIfNoStepIsPossible(t *testing.T) {
 	l := start(t, func(s *setting.Settings) { s.Nodes = 1 })
 	do(t, l.Settle())
 	do(t, act.CrashAt(l.Sim, 1, view.SaveWAL, false))
-	var timeout *view.Timeout
-	if err := act.Until(l.Sim, func(*view.View) (bool, error) { return false, nil }, 50); !errors.As(err, &timeout) {
+	if err := act.Until(l.Sim, func(*view.View) (bool, error) { return false, nil }, 50); !errors.As(err, new(*view.Timeout)) {
 		t.Errorf("error is %v, want a Timeout", err)
 	}
 	at := l.View().Tick

@@ -19,12 +19,12 @@ var aStageOrLine = func() *Type {
 		if !strings.Contains(words[0], ".go") {
 			return aStage.read(words)
 		}
-		colon := strings.LastIndex(words[0], ":")
-		line, err := readNumber(words[0][colon+1:], 1, maxPartSteps)
+		file, digits, _ := strings.CutLast(words[0], ":")
+		line, err := readNumber(digits, 1, maxPartSteps)
 		if err != nil {
 			return nil, 1, isNot("a line", say.Word("write it as raft.go:131"))
 		}
-		return view.Source{File: words[0][:colon], Line: line}, 1, nil
+		return view.Source{File: file, Line: line}, 1, nil
 	}
 	t.write = func(value any) string {
 		if at, isLine := value.(view.Source); isLine {

@@ -150,8 +150,7 @@ func TestExpectFailsIfItCannotBeEvaluated(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, err = c.Do(lab(t))
-	var unmet *Unmet
-	if !errors.As(err, &unmet) || !strings.Contains(err.Error(), "entry(1, 99).term = unknown") {
+	if _, isUnmet := errors.AsType[*Unmet](err); !isUnmet || !strings.Contains(err.Error(), "entry(1, 99).term = unknown") {
 		t.Errorf("the error is %v; want an Unmet with the unknown term", err)
 	}
 }

@@ -132,8 +132,8 @@ func (c *Condition) HoldsWith(v *view.View, p pin.Pin) (bool, error) {
 
 // runtimeError returns the error of an evaluation in one line.
 func (e *evaluator) runtimeError(err error) error {
-	var at *file.Error
-	if !errors.As(err, &at) {
+	at, hasPlace := errors.AsType[*file.Error](err)
+	if !hasPlace {
 		return err
 	}
 	if unknown, ok := errors.AsType[unknownValue](err); ok {

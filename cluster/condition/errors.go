@@ -18,8 +18,8 @@ func explainCompile(text string, err error) error {
 	if errors.Is(err, errComplex) {
 		return err
 	}
-	var at *file.Error
-	if !errors.As(err, &at) {
+	at, hasPlace := errors.AsType[*file.Error](err)
+	if !hasPlace {
 		return notBoolean(text, strings.TrimPrefix(err.Error(), "expected bool, but got "))
 	}
 	return atColumn(at.Column, rephrase(at.Message))

@@ -170,8 +170,7 @@ func checkFails(t *testing.T, f *explore.Finding) {
 	if transcript.ExitStatus(err) != transcript.ExitUnmet || !strings.Contains(err.Error(), f.Fails()) {
 		t.Errorf("the script ends with %v, want %s", err, f.Fails())
 	}
-	var at *script.Error
-	if errors.As(err, &at) && at.Line != s.Lines[len(s.Lines)-1].Number {
+	if at, ok := errors.AsType[*script.Error](err); ok && at.Line != s.Lines[len(s.Lines)-1].Number {
 		t.Errorf("the script fails in line %d, want its last line, %d", at.Line, s.Lines[len(s.Lines)-1].Number)
 	}
 }

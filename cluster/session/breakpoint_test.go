@@ -7,15 +7,16 @@ import (
 
 func TestABreakpointStopsACommandWhenItBecomesTrue(t *testing.T) {
 	s := newSession(t, "cluster", "breakpoint tick == 2", "breakpoint node(2).electionElapsed == 2")
-	var hit *Break
-	if _, err := s.Do("tick all 5"); !errors.As(err, &hit) || hit.Error() != "breakpoint 1 at step 4: tick == 2; caused by call of Tick on n1" {
+	_, err := s.Do("tick all 5")
+	if hit, ok := errors.AsType[*Break](err); !ok || hit.Error() != "breakpoint 1 at step 4: tick == 2; caused by call of Tick on n1" {
 		t.Fatalf("the error is %v, want breakpoint 1 at step 4", err)
 	}
 	if s.At() != 4 || s.Lab().Len() != 5 {
 		t.Errorf("step %d of %d steps is shown, want step 4 of 5", s.At(), s.Lab().Len())
 	}
 	// The first condition is still true, so it does not stop the command. The second becomes true.
-	if _, err := s.Do("tick all 5"); !errors.As(err, &hit) || hit.Error() != "breakpoint 2 at step 5: node(2).electionElapsed == 2; caused by call of Tick on n2" {
+	_, err = s.Do("tick all 5")
+	if hit, ok := errors.AsType[*Break](err); !ok || hit.Error() != "breakpoint 2 at step 5: node(2).electionElapsed == 2; caused by call of Tick on n2" {
 		t.Errorf("the error is %v, want breakpoint 2 at step 5", err)
 	}
 	mustDo(t, s, "tick all 5")
@@ -23,8 +24,7 @@ func TestABreakpointStopsACommandWhenItBecomesTrue(t *testing.T) {
 
 func TestABreakpointThatCannotBeEvaluatedIsNotHit(t *testing.T) {
 	s := newSession(t, "cluster", "breakpoint entry(1, 4).term == 2")
-	var hit *Break
-	if _, err := s.Do("run 30"); !errors.As(err, &hit) {
+	if _, err := s.Do("run 30"); !errors.As(err, new(*Break)) {
 		t.Fatalf("the error is %v, want the breakpoint", err)
 	}
 	if e := s.View().Node(1).Log.Entry(4); e == nil || e.Term != 2 {

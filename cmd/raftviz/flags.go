@@ -68,8 +68,8 @@ func notAllowed(text string, allowed any) error {
 
 // flagError returns the error for a flag that is unknown or has a wrong value.
 func flagError(c *cobra.Command, err error) error {
-	var wrong *pflag.InvalidValueError
-	if !errors.As(err, &wrong) && c.Flags().Lookup("put") != nil && c.Flags().NArg() > 0 {
+	wrong, hasWrongValue := errors.AsType[*pflag.InvalidValueError](err)
+	if !hasWrongValue && c.Flags().Lookup("put") != nil && c.Flags().NArg() > 0 {
 		return say.Errorf("%w; the flags of your program follow --, and %s --help lists the others", err, c.CommandPath())
 	}
 	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok {
@@ -77,7 +77,7 @@ func flagError(c *cobra.Command, err error) error {
 			return say.Errorf("%w; %s", err, hint)
 		}
 	}
-	if wrong == nil {
+	if !hasWrongValue {
 		return say.Errorf("%w; %s --help lists the flags", err, c.CommandPath())
 	}
 	why := wrong.Unwrap()

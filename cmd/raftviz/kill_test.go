@@ -150,9 +150,9 @@ func (c *processCluster) kill(id int) {
 	if err := p.Process.Signal(syscall.SIGKILL); err != nil {
 		c.Errorf("node %d had already ended: %v", id+1, err)
 	}
-	var exit *exec.ExitError
-	if err := p.Wait(); !errors.As(err, &exit) || exit.ExitCode() != -1 {
-		c.Errorf("node %d had already ended: %v", id+1, err)
+	ended := p.Wait()
+	if exit, ok := errors.AsType[*exec.ExitError](ended); !ok || exit.ExitCode() != -1 {
+		c.Errorf("node %d had already ended: %v", id+1, ended)
 	}
 }
 

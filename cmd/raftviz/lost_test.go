@@ -32,9 +32,9 @@ func TestMemberThatLostItsFilesDoesNotStart(t *testing.T) {
 	p := exec.Command("raftviz", "live", "--headless", "--id", "2", "--cluster", c.peers,
 		"--port", fmt.Sprint(c.ports[1]), "--data-dir", t.TempDir())
 	p.Stderr = &stderr
-	var exit *exec.ExitError
-	if err := p.Run(); !errors.As(err, &exit) || exit.ExitCode() != 1 {
-		t.Errorf("n2 ended with %v, want exit status 1", err)
+	ended := p.Run()
+	if exit, ok := errors.AsType[*exec.ExitError](ended); !ok || exit.ExitCode() != 1 {
+		t.Errorf("n2 ended with %v, want exit status 1", ended)
 	}
 	want := "live: n2 has no files, but n1 knows that n2 has acknowledged entries or voted before; " +
 		"remove n2, and add a new member with an unused ID and an empty directory\n"

@@ -107,10 +107,9 @@ func exits(ts *testscript.TestScript, neg bool, args []string) {
 		ts.Fatalf("usage: exits STATUS COMMAND...")
 	}
 	err := ts.Exec(args[1], args[2:]...)
-	var exit *exec.ExitError
 	status := 0
-	switch {
-	case errors.As(err, &exit):
+	switch exit, hasStatus := errors.AsType[*exec.ExitError](err); {
+	case hasStatus:
 		status = exit.ExitCode()
 	case err != nil:
 		ts.Fatalf("%v", err)
@@ -302,9 +301,9 @@ func (c *child) interrupt(t *testing.T) string {
 	if err != nil {
 		t.Error(err)
 	}
-	var exit *exec.ExitError
-	if err := c.Wait(); !errors.As(err, &exit) || exit.ExitCode() != 130 {
-		t.Errorf("the process ended with %v, want exit status 130", err)
+	ended := c.Wait()
+	if exit, ok := errors.AsType[*exec.ExitError](ended); !ok || exit.ExitCode() != 130 {
+		t.Errorf("the process ended with %v, want exit status 130", ended)
 	}
 	checkEmpty(t, c.tmp)
 	return string(rest)
@@ -375,9 +374,8 @@ func TestRunRejectsADataDirThatIsInUse(t *testing.T) {
 	c := exec.Command("raftviz", "run", "--data-dir", dir, "-")
 	c.Stdin = strings.NewReader("settle\n")
 	out, err := c.CombinedOutput()
-	var exit *exec.ExitError
 	want := fmt.Sprintf("stdin:1: data directory %q is in use by another run; end that run or use another directory\n", dir)
-	if !errors.As(err, &exit) || exit.ExitCode() != 2 || !strings.HasSuffix(string(out), want) {
+	if exit, ok := errors.AsType[*exec.ExitError](err); !ok || exit.ExitCode() != 2 || !strings.HasSuffix(string(out), want) {
 		t.Errorf("the run ended with %v and the output %q, want exit status 2 and %q", err, out, want)
 	}
 }

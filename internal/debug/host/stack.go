@@ -44,9 +44,9 @@ func framesOf(trace string) (frames []frame) {
 	trace, _, _ = strings.Cut(trace, "\ncreated by ")
 	lines := strings.Split(trace, "\n")
 	for i, line := range lines[1:] {
-		place, arguments := tracePlace.FindStringSubmatch(line), strings.LastIndex(lines[i], "(")
-		if place != nil && arguments > 0 {
-			frames = append(frames, frame{path.Base(lines[i][:arguments]), place[1], place[2]})
+		function, _, isCall := strings.CutLast(lines[i], "(")
+		if place := tracePlace.FindStringSubmatch(line); place != nil && isCall && function != "" {
+			frames = append(frames, frame{path.Base(function), place[1], place[2]})
 		}
 	}
 	return frames

@@ -134,13 +134,13 @@ func (w *watcher) warn(err error) error {
 
 // reason returns the text of an error of readStream, without the URL.
 func reason(err error) *say.Text {
-	var op *net.OpError
+	op, isOfNetwork := errors.AsType[*net.OpError](err)
 	switch {
 	case errors.Is(err, context.Canceled):
 		return say.New("no data for %v", dataTimeout)
 	case errors.Is(err, io.EOF):
 		return say.New("it closed the connection")
-	case errors.As(err, &op):
+	case isOfNetwork:
 		return say.OfError(op.Err)
 	}
 	return say.OfError(err)

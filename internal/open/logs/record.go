@@ -50,8 +50,8 @@ var roleOf = func() map[string]rankedRole {
 // fieldName appends the letters of the last part of a key to b, in lower case. "name" keeps the part before it, so
 // "kubernetes.pod.name" and "pod_name" are both "podname".
 func fieldName(b, parent, key []byte) []byte {
-	if i := bytes.LastIndexByte(key, '.'); i >= 0 {
-		parent, key = key[:i], key[i+1:]
+	if before, last, hasDot := bytes.CutLast(key, []byte(".")); hasDot {
+		parent, key = before, last
 	}
 	if bytes.EqualFold(key, []byte("name")) {
 		b = fieldName(b, nil, parent)
