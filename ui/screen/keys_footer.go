@@ -16,6 +16,64 @@ const maxHints = 7
 // roomyLine is the width from which the bottom line has room for maxHints keys.
 const roomyLine = 96
 
+// hint says whether a key is in the bottom line.
+type hint struct {
+	rank rank
+	// when limits the hint to some states of the screen. nil is no limit. A key that can do
+	// nothing never has a hint.
+	when func(m *Model) bool
+}
+
+// rank is the order of the hints in the bottom line.
+type rank uint8
+
+const (
+	unranked rank = iota // not in the bottom line
+	urgent
+	front
+	usual
+	spare // after all others, so often only in the help
+	atEnd // always visible, at the right end
+)
+
+var (
+	never         = hint{}
+	always        = hint{rank: usual}
+	first         = hint{rank: urgent}
+	extra         = hint{rank: spare}
+	last          = hint{rank: atEnd}
+	whenPossible  = hint{rank: urgent}
+	whenPaused    = hint{usual, paused}
+	firstIfPaused = hint{urgent, paused}
+	whenIdle      = hint{spare, paused}
+	whilePlaying  = hint{usual, playing}
+	whileRunning  = hint{urgent, func(m *Model) bool { return m.running != nil }}
+	onSelected    = hint{front, func(m *Model) bool { return m.Viewer.HasSelected() }}
+	onReadyView   = hint{urgent, offersBreak}
+	onMessages    = hint{urgent, inFocus(frame.MessagesPane)}
+	onEvents      = hint{urgent, inFocus(frame.EventsPane)}
+	onLogs        = hint{urgent, selectsEntry}
+	onMatches     = hint{urgent, func(m *Model) bool { return m.Viewer.Found() != nil }}
+	asWayBack     = hint{urgent, offersTickBack}
+	inLessonPast  = hint{urgent, func(m *Model) bool { return m.HasLesson() && m.Viewer.Past() }}                                // elsewhere the key "step" goes forward
+	inLabPast     = hint{urgent, func(m *Model) bool { return !m.Viewer.Recorded() && m.Width >= roomyLine && m.Viewer.Past() }} // a recording has other keys there
+	onOtherViews  = hint{urgent, func(m *Model) bool { return m.Viewer.Page() != frame.ReportPage }}
+	toBeginWith   = hint{urgent, offersNextReady}
+	forStudents   = hint{urgent, hasTry}
+)
+
+// hasTry reports whether a role has supplied the key "try it". Without this condition, each frame would build the members' menu
+// for the sentence of whyNoPresenter.
+func hasTry(m *Model) bool { return m.Keys.Row(keyaction.Try).Do != nil }
+
+func playing(m *Model) bool { return m.Viewer.Playing() }
+
+func paused(m *Model) bool { return !m.Viewer.Playing() }
+
+func inFocus(p frame.Pane) func(*Model) bool {
+	return func(m *Model) bool { return m.Viewer.Pane() == p }
+}
+
 // hints returns the hints for the bottom line: the first useful keys, and those that are always at its end. All keys that
 // name a node or a message name the same one, except the key that restarts.
 func (km *Keymap) hints(m *Model) (keys, end []frame.Hint) {

@@ -181,3 +181,25 @@ func (km *Keymap) pausedNote() string {
 func (km *Keymap) HintFor(id keyaction.ID, does string) frame.Hint {
 	return frame.Hint{Key: km.Of(id), Does: does, Action: id.Name()}
 }
+
+// ActionsWith returns the actions with the keys that they have if the user has configured these keys.
+func ActionsWith(keys map[string][]string) []config.Action {
+	m := newKeymap(&lang.English)
+	m.remap(keys)
+	var actions []config.Action
+	for _, b := range m.keys {
+		place := b.Place.String()
+		if b.ID == keyaction.View(frame.ReportPage) {
+			place = "in a recording" // there its key shows no other view: see Keymap.hidden
+		}
+		if b.isForEntries() {
+			place = "on a log entry"
+		}
+		actions = append(actions, config.Action{
+			Name: b.ID.Name(), Place: place, Does: cmp.Or(b.more, b.Does), Keys: b.keys,
+			Fixed: b.fixed(),
+			Typed: b.Place == inSearch || b.Place == InForm || b.Place == inPrompt || b.Place == inFilter,
+		})
+	}
+	return actions
+}

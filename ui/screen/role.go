@@ -4,11 +4,13 @@ import (
 	"context"
 	"io"
 	"os"
+	"slices"
 	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/script"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/config"
@@ -192,3 +194,27 @@ func (m *Model) Offers(s *command.Spec) bool {
 // ProgressFile returns the file with the reader's progress in the lessons, "" if the user has no
 // directory for it.
 func ProgressFile() string { return config.StateFile("progress.toml") }
+
+// withVersion adds the user's version to a line that starts a cluster and names none. So a saved session has it too.
+func (u *user) withVersion(line command.Line) command.Line {
+	if !u.choseNewerRaft() {
+		return line
+	}
+	c, err := line.Command()
+	if err != nil || c.Spec == nil || !c.StartsCluster() {
+		return line
+	}
+	s := script.Script{Lines: []script.Line{{Command: c}}}
+	s.UseRaft(u.raft)
+	return s.Lines[0].Command.Line()
+}
+
+// choseNewerRaft reports whether the user wants another version than the default for some node.
+func (u *user) choseNewerRaft() bool { return len(u.raft) > 0 && slices.Max(u.raft) != view.Raft35 }
+
+// ExplainLessonsVersion says why a lesson does not run on the user's version.
+func (m *Model) ExplainLessonsVersion() {
+	if version, mixed := m.Viewer.View().RaftVersion(); m.choseNewerRaft() && version == view.Raft35 && !mixed {
+		m.Status.Explain(m.T("This lesson runs raft 3.5, because its text describes the steps of that version."))
+	}
+}
