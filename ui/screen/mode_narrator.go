@@ -222,7 +222,8 @@ func (n *narrator) sentence(m *Model, l story.Line) (text string, routine bool) 
 
 func (n *narrator) Tell(m *Model, before int) {
 	now := storyAt(&m.Viewer, m.Viewer.At())
-	if n.guides && m.Player.On() && !m.Viewer.Past() && now.Ended && !storyAt(&m.Viewer, before).Ended {
+	playsNewSteps := m.Player.On() && !m.Viewer.Past()
+	if n.guides && playsNewSteps && now.Ended && !storyAt(&m.Viewer, before).Ended {
 		m.pauseAtStep()
 	}
 	own := m.Say(n.caption(m.Viewer.Lab(), m.Viewer.At()))

@@ -50,7 +50,8 @@ func goToTick(m *Model, number int) { look(fmt.Sprintf("goto tick %d", number))(
 func (out Outcome) endsWithLastNode(m *Model) bool {
 	_, isViolation := errors.AsType[*cluster.Violated](out.Err)
 	isAnyUp := slices.ContainsFunc(m.Viewer.View().Nodes, func(n *view.Node) bool { return !n.Down() })
-	return out.GoesByTick() && out.Made() > 0 && !isAnyUp && !isViolation && out.problem(m) == ""
+	hasTicked := out.GoesByTick() && out.Made() > 0
+	return hasTicked && !isAnyUp && !isViolation && out.problem(m) == ""
 }
 
 func (m *Model) sayLastNodeStopped() string {
@@ -172,7 +173,8 @@ func (out Outcome) uncoverWaitingReady(m *Model) {
 		return
 	}
 	n := step.View.Node(step.Node)
-	if leavesReady := (isRequest || isSingleTick) && n != nil && n.ReadyWaiting; leavesReady && m.Layout().Aside.Empty() {
+	hasWaitingReady := n != nil && n.ReadyWaiting
+	if (isRequest || isSingleTick) && hasWaitingReady && m.Layout().Aside.Empty() {
 		m.Viewer.SuspendTicks()
 	}
 }

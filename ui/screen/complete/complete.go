@@ -46,7 +46,8 @@ func Files(line string) (words []string) {
 		_, rest = prompt.LastWord(rest) // it can have several files
 	}
 	spec := command.Find(name)
-	namesFile := name == "open" || name == "walk" || spec != nil && spec.OfSession() && spec.NamesFiles()
+	isFileCommand := spec != nil && spec.OfSession() && spec.NamesFiles()
+	namesFile := name == "open" || name == "walk" || isFileCommand
 	if !typed || !namesFile || strings.ContainsAny(rest, " '\"\\") {
 		return nil
 	}

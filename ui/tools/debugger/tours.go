@@ -154,7 +154,8 @@ func (d *Tool) showStop(m *screen.Model) {
 
 // isTouring reports whether the screen shows a walk in the steps of a tour. The user can have left its stop with the walk's keys.
 func (d *Tool) isTouring(m *screen.Model) bool {
-	return d.tour.lineTour != nil && d.tour.lab == m.Viewer.Lab() && d.tour.end == m.Viewer.Newest() && (d.shownWalk(m) != nil || d.isAtFiles(m))
+	hasStepsOfTour := d.tour.lineTour != nil && d.tour.lab == m.Viewer.Lab() && d.tour.end == m.Viewer.Newest()
+	return hasStepsOfTour && (d.shownWalk(m) != nil || d.isAtFiles(m))
 }
 
 // tourCaption returns the sentence of the shown stop, "" at another line.
