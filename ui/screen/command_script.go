@@ -33,8 +33,8 @@ func (m *Model) start() {
 
 // runScript runs lines one after another, up to the first error. No other command may be running. atStart is
 // set for the script that the program was started with, which the user need not save.
-func (m *Model) runScript(lines []string, atStart bool, options ...session.Option) {
-	m.RunLines(ReadLines(lines...), atStart, m.tellAfterScript, options...)
+func (m *Model) runScript(lines []string, atStart bool) {
+	m.RunLines(ReadLines(lines...), atStart, m.tellAfterScript)
 }
 
 // ReadLines reads some command lines.

@@ -71,26 +71,12 @@ func (out Outcome) remedy(m *Model) string {
 		return m.Remedy(offer.Transfer(v, e.Peer))
 	case out.Spec.Does(command.TakesSnapshot):
 		return m.Remedy(offer.Snapshot(v, s.Node))
-	case e.Kind == view.ConfigProposed && !namesRemovedNode(v, e):
+	case e.Kind == view.ConfigProposed && !offer.NamesRemovedNode(v, e):
 		return m.Remedy(offer.Change(v))
 	case s.Kind == view.KindRequest:
 		return m.Remedy(offer.Put(v))
 	}
 	return ""
-}
-
-// namesRemovedNode reports whether a proposed change is about a removed node. No key helps then.
-func namesRemovedNode(v *view.View, proposed *view.Event) bool {
-	cc := proposed.ProposedChange()
-	if cc == nil {
-		return false
-	}
-	for _, change := range cc.AsV2().Changes {
-		if n := v.Node(view.NodeID(change.NodeID)); n != nil && n.Removed {
-			return true
-		}
-	}
-	return false
 }
 
 // Remedy names the key that helps with an obstacle, "" for none.
@@ -121,7 +107,7 @@ func (m *Model) HowToGoOn(r offer.Remedy) string {
 		return m.F("%s runs the pending Readies", m.Keys.Of(keyaction.Settle))
 	case m.needsRestart():
 		return m.HowToRestart()
-	case needsHealing(&m.Viewer):
+	case offer.NeedsHealing(m.Viewer.View()):
 		return m.F("%s and then h heals the network", m.Keys.Of(keyaction.Faults))
 	case m.Viewer.Playing() && r == offer.Elect:
 		return m.T("try again when a node leads")
@@ -136,13 +122,7 @@ func (m *Model) HowToGoOn(r offer.Remedy) string {
 // needsRestart reports whether too many voters are down for a majority.
 func (m *Model) needsRestart() bool {
 	v := m.Viewer.View()
-	return isMemberDown(m) && !hasMajority(v, func(_, to view.NodeID) bool { return v.Node(to) != nil && !v.Node(to).Down() })
-}
-
-// needsHealing reports whether the network separates each node from a majority.
-func needsHealing(v *viewer.Viewer) bool {
-	now := v.View()
-	return now.ClientNode() != 0 && !hasMajority(now, func(from, to view.NodeID) bool { return from == to || now.Links.Between(from, to) == nil })
+	return isMemberDown(m) && !offer.HasMajority(v, func(_, to view.NodeID) bool { return v.Node(to) != nil && !v.Node(to).Down() })
 }
 
 // HowToRestart names the keys that restart a node, "" if the mode forbids that.
@@ -161,13 +141,6 @@ func (m *Model) HowToRestart() string {
 // where each node has its own menu.
 func (m *Model) mustSelect(id view.NodeID) bool {
 	return id != 0 && id != m.Viewer.Selected() && !m.appearance.touch
-}
-
-// hasMajority reports whether a node that is up reaches a majority of its voters, or has yet to apply the entries that add them.
-func hasMajority(v *view.View, reaches func(from, to view.NodeID) bool) bool {
-	return slices.ContainsFunc(v.Nodes, func(n *view.Node) bool {
-		return n.Up && (len(n.Config.Voters) == 0 && n.Log.Last() > 0 || n.Config.Majority(func(to view.NodeID) bool { return reaches(n.ID, to) }))
-	})
 }
 
 // RemedyFromDialog is remedy while a dialog takes the keys. closes is the action that closes the dialog.

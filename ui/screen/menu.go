@@ -328,7 +328,7 @@ func (m *Model) CanRunFirst(o offer.Obstacle) bool {
 		return false
 	}
 	isAllowed := m.mode.WhyForbidden(m, untilLeaderIsReady(m)) == "" && m.mode.WhyForbidden(m, finishTick) == ""
-	return isAllowed && canStep(m) && !m.needsRestart() && !needsHealing(&m.Viewer)
+	return isAllowed && canStep(m) && !m.needsRestart() && !offer.NeedsHealing(m.Viewer.View())
 }
 
 // RunFirst runs the cluster until a leader is ready, and then makes a request. The selected node and the size of the steps stay.
@@ -359,10 +359,7 @@ func (m *Model) RunFirst(request Action) {
 
 // describeRun says why the screen has gone from the step `before` to the shown one.
 func describeRun(m *Model, before int) string {
-	way := m.Say(m.Viewer.Situation().Distance(before))
-	if way == "" {
-		way = m.Status.Steps(m.Viewer.At() - before)
-	}
+	way := cmp.Or(m.Say(m.Viewer.Situation().Distance(before)), m.Status.Steps(m.Viewer.At()-before))
 	if m.Viewer.Summary().Count(moment.Elected, before+1, m.Viewer.At()+1) == 0 {
 		return m.F("First, %s ran until the leader was ready.", way)
 	}

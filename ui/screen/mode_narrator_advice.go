@@ -45,7 +45,7 @@ func (n *narrator) adviseAfterTick(m *Model, ended bool) string {
 	case n.Traits().ByHand && m.Viewer.Situation().Tick.HasWholeElection():
 		return m.F("Press %s for its Readies.", m.Keys.Of(keyaction.PreviousReady))
 	case m.Viewer.Past():
-	case m.needsRestart() || needsHealing(&m.Viewer):
+	case m.needsRestart() || offer.NeedsHealing(m.Viewer.View()):
 		return m.F("There is no majority: %s.", m.HowToGoOn(offer.Wait))
 	case ended && !hasFault(&m.Viewer):
 		return n.proposals.once(m.Viewer.At(), adviseAfterOwnSnapshot(m))

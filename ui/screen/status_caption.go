@@ -46,13 +46,12 @@ func showCaption(m *Model, c subject.Caption, advice string) {
 		m.Status.DropExplanation()
 		return
 	}
-	if c.Topic == subject.Idle && advice == "" {
+	switch {
+	case c.Topic == subject.Idle && advice == "":
 		advice = whatIdleCanDo(m)
-	}
-	if c.Topic == subject.Story {
+	case c.Topic == subject.Story:
 		advice = cmp.Or(adviseRestart(m), advice)
-	}
-	if c.Topic == subject.Timers {
+	case c.Topic == subject.Timers:
 		advice = tickAdvice(m)
 	}
 	if advice == HowToStep(m) && c.Unsaid(advice) != "" { // the bottom line has these keys too

@@ -243,8 +243,7 @@ func (t *trail) ledElsewhere(from, to int) bool {
 // resume lets the next command continue the last departure, because one key runs both.
 func (t *trail) resume() {
 	if last := len(t.departures) - 1; last >= 0 {
-		d := t.departures[last]
-		t.pending, t.departures = &d, t.departures[:last]
+		t.pending, t.departures = new(t.departures[last]), t.departures[:last]
 	}
 }
 

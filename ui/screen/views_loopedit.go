@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftviz/cluster/node"
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/code/loopedit"
@@ -203,15 +204,12 @@ func possibleLoopChanges(m *Model) []keyaction.ID {
 }
 
 // loopButtons returns the buttons that replace these keys on a touch screen, nil for none. They stay while a command runs.
-func loopButtons(m *Model) (all []Button) {
+func loopButtons(m *Model) []Button {
 	if m.Finding.ShowsHarm(m) {
 		return []Button{{keyaction.ChangeLoop.Name(), m.Within("key", "back to the loop")}}
 	}
 	if !HasLoopKeys(m) || !canChangeLoop(m) {
 		return nil
 	}
-	for _, id := range loopActions {
-		all = append(all, m.Keys.ButtonFor(id))
-	}
-	return all
+	return say.Each(loopActions, m.Keys.ButtonFor)
 }

@@ -5,6 +5,8 @@ package offer
 import (
 	"slices"
 
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -226,3 +228,24 @@ func anyChange(v *view.View) Obstacle {
 }
 
 func config(v *view.View) *view.Config { return v.Node(v.ClientNode()).Config }
+
+// NamesRemovedNode reports whether a proposed change is about a removed node. No key helps then.
+func NamesRemovedNode(v *view.View, proposed *view.Event) bool {
+	cc := proposed.ProposedChange()
+	return cc != nil && slices.ContainsFunc(cc.AsV2().Changes, func(change raftpb.ConfChangeSingle) bool {
+		n := v.Node(view.NodeID(change.NodeID))
+		return n != nil && n.Removed
+	})
+}
+
+// NeedsHealing reports whether the network separates each node from a majority.
+func NeedsHealing(v *view.View) bool {
+	return v.ClientNode() != 0 && !HasMajority(v, func(from, to view.NodeID) bool { return from == to || v.Links.Between(from, to) == nil })
+}
+
+// HasMajority reports whether a node that is up reaches a majority of its voters, or has yet to apply the entries that add them.
+func HasMajority(v *view.View, reaches func(from, to view.NodeID) bool) bool {
+	return slices.ContainsFunc(v.Nodes, func(n *view.Node) bool {
+		return n.Up && (len(n.Config.Voters) == 0 && n.Log.Last() > 0 || n.Config.Majority(func(to view.NodeID) bool { return reaches(n.ID, to) }))
+	})
+}
