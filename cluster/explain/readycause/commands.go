@@ -141,7 +141,7 @@ func (f Finder) current(id view.NodeID) *Filling {
 			return OfReady(f.h, f.at, id, rd.Number)
 		}
 	}
-	if waiting := OfWaiting(f.h, f.at, id); waiting != nil {
+	if waiting := ofWaiting(f.h, f.at, id, allParts); waiting != nil {
 		return waiting
 	}
 	return OfReady(f.h, f.at, id, 0)

@@ -76,11 +76,7 @@ func ofReady(h *history.Kept, at int, id view.NodeID, number, maxParts int) *Fil
 	return nil
 }
 
-// OfWaiting returns the filling of the Ready that waits on a node after a step, nil if none waits.
-func OfWaiting(h *history.Kept, at int, id view.NodeID) *Filling {
-	return ofWaiting(h, at, id, allParts)
-}
-
+// ofWaiting returns the filling of the Ready that waits on a node after a step, nil if none waits.
 func ofWaiting(h *history.Kept, at int, id view.NodeID, maxParts int) *Filling {
 	n := h.Step(at).View.Node(id)
 	neverTakes := n != nil && n.Loop == view.EmptyLoop

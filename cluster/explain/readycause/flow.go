@@ -28,7 +28,7 @@ type finding struct {
 	// awaited is the index whose answer the text misses, 0 for none. That is no news while the entry or the answer is in flight.
 	awaited uint64
 
-	isUrgent, isReport, explainsMessage bool
+	isReport, explainsMessage bool
 }
 
 // rank orders the findings, the most important first.
@@ -153,7 +153,7 @@ func (m move) explainSnapshot() finding {
 	if m.new.Match >= m.now.Log.Compacted { // a stale rejection or a violation has moved next
 		return finding{}
 	}
-	x := finding{rank: snapshotRank, explainsMessage: true, isUrgent: true}
+	x := finding{rank: snapshotRank, explainsMessage: true}
 	switch last := lastSnapshot(m.h, m.step.Step, m.now, peer); {
 	case last.isOutdated() && m.new.Match <= last.index:
 		x.text = say.New("%v has queued another snapshot for %s: it compacted entry %d while the one at index %d was on its way. A larger catchup avoids that.",
@@ -162,7 +162,6 @@ func (m move) explainSnapshot() finding {
 		x.text = say.New("%v has queued a snapshot for %s again: the last one was lost, and the next entry is still compacted.", leader, peer)
 	default:
 		x.text = say.New("%v had compacted the next entry for %s, so it has queued a snapshot. Its log began at index %d.", leader, peer, m.now.Log.First())
-		x.isUrgent = false
 	}
 	return x
 }
@@ -199,7 +198,7 @@ func (m move) explainReport() finding {
 	case m.old.PendingSnapshot <= m.old.Match: // both reports have the same result
 	case m.new.Next <= m.old.PendingSnapshot:
 		x.text = say.New("ReportSnapshot has told %v that its snapshot for %s was lost. raft tries again after the next answer to a heartbeat.", m.now.ID, m.new.ID)
-		x.rank, x.isUrgent = snapshotRank, true
+		x.rank = snapshotRank
 	default:
 		x.text = say.New("ReportSnapshot has told %v that its snapshot has reached %s. raft waits for an answer.", m.now.ID, m.new.ID)
 		x.rank = recoveryRank
@@ -217,7 +216,7 @@ func (m move) explainWindow() finding {
 		return m.explainHeartbeat(hasEntries)
 	case m.got(raftpb.MsgAppResp) && m.old.Paused && hasEntries:
 		text := say.New("An acknowledgement of %s has freed a slot of the full window, so %v has queued entries that waited.", peer, leader)
-		return finding{text: text, rank: freedSlotRank, isUrgent: true, explainsMessage: true}
+		return finding{text: text, rank: freedSlotRank, explainsMessage: true}
 	case m.new.Paused && (hasEntries || hasNews):
 		text := say.New("The window of %v for %s is full (inflights: %d), so new entries wait.", leader, peer, m.new.Inflight)
 		if isWaiting := m.new.Next <= m.now.Log.Last(); !isWaiting {
@@ -226,7 +225,7 @@ func (m move) explainWindow() finding {
 		isFull := func(p view.Progress) bool {
 			return p.State == view.StateReplicate && p.Paused && p.Inflight == m.new.Inflight
 		}
-		return finding{text: text, rank: fullWindowRank, isUrgent: true, lasts: isFull}
+		return finding{text: text, rank: fullWindowRank, lasts: isFull}
 	}
 	return finding{}
 }
@@ -234,7 +233,7 @@ func (m move) explainWindow() finding {
 // explainHeartbeat explains the MsgApp that follows the answer to a heartbeat in the state replicate.
 func (m move) explainHeartbeat(hasEntries bool) finding {
 	leader, peer := m.now.ID, m.new.ID
-	x := finding{rank: heartbeatInWindowRank, isUrgent: true, explainsMessage: true}
+	x := finding{rank: heartbeatInWindowRank, explainsMessage: true}
 	switch hasFreed := hasEntries || m.new.Inflight < m.old.Inflight; {
 	case m.old.Paused && hasFreed:
 		x.text = say.New("In raft 3.5, a heartbeat's answer frees a slot of a full window. %v has queued a MsgApp for %s.", leader, peer)
@@ -243,7 +242,7 @@ func (m move) explainHeartbeat(hasEntries bool) finding {
 	case !hasEntries:
 		x.text = say.New("%v still lacks the answer of %s for index %d, so it has queued an empty MsgApp to ask again.",
 			leader, peer, m.now.Log.Last())
-		x.rank, x.isUrgent, x.lasts, x.awaited = probeRank, false, m.isUnanswered, m.now.Log.Last()
+		x.rank, x.lasts, x.awaited = probeRank, m.isUnanswered, m.now.Log.Last()
 	}
 	return x
 }

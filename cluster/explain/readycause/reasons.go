@@ -13,10 +13,6 @@ import (
 // Reason says why raft has changed a progress, or has skipped a rule for a transfer.
 type Reason struct {
 	Text *say.Text
-	// Node is the node whose raft has done so.
-	Node view.NodeID
-	// IsUrgent is set if flow control holds a follower back, which matters more than the entries that the others commit.
-	IsUrgent bool
 	// ExplainsMessage is set if the text names a message that raft has queued.
 	ExplainsMessage bool
 }
@@ -88,7 +84,7 @@ func mergeFindings(all []finding) (reasons []Reason) {
 		if len(peers) > 1 {
 			text = &say.Text{Format: text.Format, Args: first.argsWith(say.Join(peers, ", "))}
 		}
-		reasons = append(reasons, Reason{text, first.node, first.isUrgent, first.explainsMessage})
+		reasons = append(reasons, Reason{text, first.explainsMessage})
 	}
 	return reasons
 }

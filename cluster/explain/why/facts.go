@@ -31,19 +31,19 @@ func Follows(v *view.View, leader, n *view.Node) bool {
 	return stays && !v.Exchange(leader.ID, n.ID).Exists() && !nodefacts.NeverCatchesUp(v, leader, n)
 }
 
-// Votes returns how many voters have voted for a candidate in its term. Their answers need not have arrived. ok is false if
-// one number cannot say it: the configuration is joint, or a voter has a higher term, and has forgotten its vote.
-func Votes(v *view.View, candidate *view.Node) (votes int, ok bool) {
+// Votes returns how many voters have voted for a candidate in its term. Their answers need not have arrived. It returns 0 if
+// a voter has a higher term, and has forgotten its vote.
+func Votes(v *view.View, candidate *view.Node) (votes int) {
 	for _, id := range candidate.Config.Voters {
 		switch n := v.Node(id); {
 		case n == nil:
 		case n.Term > candidate.Term:
-			return 0, false
+			return 0
 		case n.Term == candidate.Term && n.Vote == candidate.ID:
 			votes++
 		}
 	}
-	return votes, candidate.Role == view.Candidate && !candidate.Config.Joint()
+	return votes
 }
 
 // MissedAutoLeave reports whether raft has missed the moment to propose leaving a leader's joint configuration. This happens

@@ -12,11 +12,7 @@ import (
 
 // isRecording reports whether a regular file is a recording of a user's program, by its name or by its content.
 func isRecording(path string) bool {
-	if filepath.Ext(strings.TrimSuffix(path, ".old")) == ".raftrec" {
-		return true
-	}
-	is, _ := raftrec.AreRecordings([]string{path}) // only several files can give an error
-	return is
+	return filepath.Ext(strings.TrimSuffix(path, ".old")) == ".raftrec" || raftrec.IsRecording(path)
 }
 
 // addRecordings reads and checks the recordings, and adds the result to the evidence.

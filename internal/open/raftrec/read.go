@@ -24,32 +24,19 @@ import (
 // magic is at the beginning of a file, and before the records of each start of the node.
 const magic = "\x89raftviz recording 1\r\n"
 
-// IsRecording reports whether a file is a recording. head has the first 32 bytes of the file or more.
-func IsRecording(head []byte) bool { return bytes.HasPrefix(head, []byte(magic)) }
-
-// AreRecordings reports whether the files are recordings. Recordings and other files together are an error, because
-// Read cannot read them. load.Open can.
-func AreRecordings(paths []string) (bool, error) {
-	recordings := 0
-	for _, path := range paths {
-		if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
-			continue // a pipe would lose the bytes that are read here
-		}
-		f, err := os.Open(path)
-		if err != nil {
-			continue // whoever reads the files says why
-		}
-		head := make([]byte, 64)
-		n, _ := io.ReadFull(f, head)
-		_ = f.Close()
-		if IsRecording(head[:n]) {
-			recordings++
-		}
+// IsRecording reports whether a regular file begins like a recording.
+func IsRecording(path string) bool {
+	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
+		return false // a pipe would lose the bytes that are read here
 	}
-	if recordings > 0 && recordings < len(paths) {
-		return false, say.Errorf("open: recordings of your own program cannot be opened together with other files; give only the recordings")
+	f, err := os.Open(path)
+	if err != nil {
+		return false // whoever reads the file says why
 	}
-	return recordings > 0, nil
+	defer f.Close()
+	head := make([]byte, len(magic))
+	_, err = io.ReadFull(f, head)
+	return err == nil && string(head) == magic
 }
 
 // Member has the records of one member, from all its files.

@@ -21,12 +21,6 @@ func (f *Filter) Empty() bool {
 // Words returns the words of the filter in lower case.
 func (f *Filter) Words() []string { return f.words }
 
-// Match reports whether s.Events[i] matches. The words match its text in the given language.
-func (f *Filter) Match(s *view.Step, i int, in lang.Language) bool {
-	e := &s.Events[i]
-	return f.matchFacts(s, e) && f.matchWords(f.rowOf(e, in))
-}
-
 // matchFacts checks everything except the words.
 func (f *Filter) matchFacts(s *view.Step, e *view.Event) bool {
 	if len(f.nodes) > 0 && !slices.ContainsFunc(f.nodes, func(id view.NodeID) bool { return concerns(e, id) }) {

@@ -177,3 +177,9 @@ func TestEveryEventIsDescribed(t *testing.T) {
 		}
 	}
 }
+
+// Lines returns the lines of Layout.
+func (d *Description) Lines(columns int) []frame.Line {
+	lines, _, _ := d.Layout(columns)
+	return lines
+}

@@ -24,12 +24,6 @@ const (
 	fieldWidth = 36
 )
 
-// Lines returns the lines of Layout.
-func (d *Description) Lines(columns int) []frame.Line {
-	lines, _, _ := d.Layout(columns)
-	return lines
-}
-
 // Layout returns the description in lines of at most columns columns: what is true of the item, its values, its causes, and
 // what the words mean. With much room, the meanings stand at the right.
 //

@@ -65,7 +65,7 @@ func (t *teller) handsOver(leader *view.Node) bool {
 func (t *teller) bestCandidate() (best *view.Node) {
 	most := -1
 	for _, id := range why.Candidates(t.View) {
-		if votes, _ := why.Votes(t.View, t.Node(id)); votes > most {
+		if votes := why.Votes(t.View, t.Node(id)); votes > most {
 			best, most = t.Node(id), votes
 		}
 	}

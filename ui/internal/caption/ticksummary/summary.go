@@ -81,8 +81,6 @@ type Row struct {
 	RanOut bool
 	// Roles are the roles that the node has taken, in their order. A repeated campaign counts too.
 	Roles []view.Role
-	// GaveUpCandidacy is set if a refused vote has made it a follower. Only other programs read it.
-	GaveUpCandidacy bool
 	// ResetBy is the last message that has reset the election timer, nil for none. ResetAt is electionElapsed before that.
 	ResetBy *view.Message
 	ResetAt int32
@@ -294,7 +292,6 @@ func (r *Row) addRole(step *view.Step, was, now *view.Node) {
 	case now.Role == view.Follower:
 		r.endedBy, r.endedRole = step.Message, was.Role
 	}
-	r.GaveUpCandidacy = r.endedBy != nil && r.endedBy.Type == raftpb.MsgVoteResp
 	if was.Role != view.Leader && runsOut(step, was, now) {
 		r.addToWay(say.Word("timeout"), now.Role)
 	} else {

@@ -255,14 +255,6 @@ func TestThePhaseSaysWhetherTheTickHasEnded(t *testing.T) {
 	}
 }
 
-func TestOnlyAnOutvotedCandidateHasGivenUp(t *testing.T) {
-	for _, r := range last(t, led+"isolate 1; put x 1; run 1 settled; heal; campaign 1; settle").Rows {
-		if want := r.Now.ID == 1; r.GaveUpCandidacy != want {
-			t.Errorf("GaveUpCandidacy of %v is %v", r.Now.ID, r.GaveUpCandidacy)
-		}
-	}
-}
-
 func TestAnUpdatedChartIsThatOfItsStep(t *testing.T) {
 	s := session.New("")
 	defer s.Close()
