@@ -64,10 +64,7 @@ func (o *Options) situations() []situation {
 
 // scripts returns the lines of each run of a situation, without the setup.
 func (s situation) scripts(nodes int) (all [][]string) {
-	ids := make([]view.NodeID, nodes)
-	for i := range ids {
-		ids[i] = view.NodeID(i + 1)
-	}
+	ids := setting.Settings{Nodes: nodes}.NodeIDs()
 	majority := nodes/2 + 1
 	repeated := map[string][]view.NodeID{"{all}": ids, "{each}": ids[min(1, nodes-1):majority]}
 	named := strings.NewReplacer("{last}", engine.ListOf(ids[nodes-1:]), "{others}", engine.ListOf(ids[:nodes-1]), "{away}", engine.ListOf(ids[majority:]))

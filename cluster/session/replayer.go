@@ -19,10 +19,6 @@ type replayer struct {
 	tick, steps int
 }
 
-func (s *Session) newReplayer() *replayer {
-	return &replayer{session: s, checkSession: s.replayCheck()}
-}
-
 // start returns a new cluster at the shown step. The caller must close it.
 func (r *replayer) start() (_ *cluster.Lab, err error) {
 	r.lab, r.steps = nil, 0

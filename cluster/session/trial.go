@@ -78,7 +78,7 @@ func (s *Session) whyNoReplay() error {
 }
 
 func (s *Session) trialOf(goal *forecast.Goal, subject view.NodeID) forecast.Trial {
-	b, r := s.current, s.newReplayer()
+	b, r := s.current, &replayer{session: s, checkSession: s.replayCheck()}
 	return forecast.Trial{
 		Goal: goal, Subject: subject, History: b.lab.Kept(), At: b.at(),
 		Ticks: forecastTicks(s.View(), b.lab.Settings()), Lasting: min(lastingTimeouts*b.lab.Settings().Election, maxForecastTicks),

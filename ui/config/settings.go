@@ -40,13 +40,13 @@ var Settings = []Setting{
 		return setEither(&c.ASCII, &c.Unicode, v)
 	}},
 	{"mouse", "use the mouse: clicks, the wheel and dragging", "true or false", "true", func(c *Config, v any) error {
-		return setIf(&c.NoMouse, v, false)
+		return setIfFalse(&c.NoMouse, v)
 	}},
 	{"motion", "let messages and the parts of a Ready move, and the steps of lessons play; false shows only still pictures", "true or false", "true", func(c *Config, v any) error {
-		return setIf(&c.NoMotion, v, false)
+		return setIfFalse(&c.NoMotion, v)
 	}},
 	{"home", "begin with the home screen, which says what to do first", "true or false", "true", func(c *Config, v any) error {
-		return setIf(&c.NoHome, v, false)
+		return setIfFalse(&c.NoHome, v)
 	}},
 	{"view", "the view that is shown first", strings.Join(frame.ViewNames(), ", "), `"ring"`, func(c *Config, v any) error {
 		return oneOf(&c.View, v, frame.ViewNames())
@@ -129,13 +129,13 @@ func setEither(yes, no *bool, v any) error {
 	return nil
 }
 
-// setIf sets a flag if v has the given value, and clears it if v has the other one.
-func setIf(flag *bool, v any, value bool) error {
+// setIfFalse sets a flag if v is false, and clears it if v is true.
+func setIfFalse(flag *bool, v any) error {
 	on, ok := v.(bool)
 	if !ok {
 		return say.Errorf("%s is not allowed; allowed are true and false", written(v))
 	}
-	*flag = on == value
+	*flag = !on
 	return nil
 }
 

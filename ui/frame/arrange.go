@@ -103,7 +103,7 @@ func arrangeRecorded(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
 	rows, _ := boxRows(body.W, n.nodes, minBoxWidth)
 	panes[NodesPane], body = above(body, n.title+rows*max(min(recordedBox, (body.H-n.title-2*minMessages)/rows), minBoxHeight))
 	if body.W >= minBands {
-		panes[MessagesPane], panes[EventsPane] = halves(body)
+		panes[MessagesPane], panes[EventsPane] = beside(body, (body.W-gap)/2)
 		return
 	}
 	panes[MessagesPane], panes[EventsPane] = above(body, max(body.H/6, minMessages-n.title))

@@ -69,9 +69,6 @@ func (f *Frame) MarksKind(k Kind) bool {
 	return slices.ContainsFunc(f.marks(), func(m walkthrough.Mark) bool { return m.Kind == markKinds[k] })
 }
 
-// MarkedKeys returns the keys of the stores that the text of the lesson points at.
-func (f *Frame) MarkedKeys() (keys []string) { return f.MarkedNames(Key) }
-
 // MarkedNames returns the names of the items of a kind that the text of the lesson points at.
 func (f *Frame) MarkedNames(k Kind) (names []string) {
 	for _, m := range f.marks() {

@@ -115,11 +115,8 @@ func (p Page) About() say.Word { return pages[p].about }
 // Main returns the pane that the view always shows.
 func (p Page) Main() Pane { return pages[p].main }
 
-// PageNames returns the names of the views that every session has, in the order of their keys.
-func PageNames() []string { return say.Each(PagesOf(false), Page.String) }
-
-// ViewNames returns the names by which a user can ask for a view: PageNames, and that of the ring.
-func ViewNames() []string { return append(PageNames(), ringlayout.ViewName) }
+// ViewNames returns the names by which a user can ask for a view: those of the pages, and that of the ring.
+func ViewNames() []string { return append(say.Each(PagesOf(false), Page.String), ringlayout.ViewName) }
 
 // ParsePage returns the view with that name. It also finds the ring, and the view that only recordings have.
 func ParsePage(name string) (p Page, ok bool) {

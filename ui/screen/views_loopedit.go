@@ -148,7 +148,7 @@ func MakeRoomForLoop(m *Model) bool {
 	if !hasRoom() {
 		m.Viewer.SetPage(frame.ReadyPage)
 		m.Viewer.Zoom(false)
-		m.Viewer.PreferCode(true)
+		m.Viewer.PreferCode()
 	}
 	m.Viewer.Focus(frame.SourcePane)
 	m.Viewer.Zoom(m.Viewer.Zoomed() || !hasRoom())

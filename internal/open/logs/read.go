@@ -128,10 +128,6 @@ type repeat struct {
 	index  uint64
 }
 
-func (r *reader) problem(offset int64, text *say.Text) {
-	r.log.Problems = append(r.log.Problems, evidence.Problem{File: r.log.File.Path, Offset: offset, Text: text})
-}
-
 // line adds the last line of the file so far to the log, if its kind is known.
 func (r *reader) line(e *parsedLine) {
 	l := &r.current
@@ -211,8 +207,8 @@ func (r *reader) dropOldest() {
 	r.findMembers()
 	r.findNames()
 	half := len(r.log.Lines) / 2
-	r.log.Problems = nil
-	r.problem(0, say.New("The file has too many lines of raft. Only the lines from %d on are shown.", r.log.Lines[half].Number))
+	text := say.New("The file has too many lines of raft. Only the lines from %d on are shown.", r.log.Lines[half].Number)
+	r.log.Problems = []evidence.Problem{{File: r.log.File.Path, Text: text}}
 	r.log.Lines, r.sources = slices.Delete(r.log.Lines, 0, half), slices.Delete(r.sources, 0, half)
 	r.resetMerging()
 }

@@ -18,10 +18,10 @@ func (v *Viewer) ShowCode() {
 	}
 }
 
-// PreferCode decides whether view 2 gives the room of the table of Readies to the code.
-func (s *selection) PreferCode(on bool) { s.showsCode = on }
+// PreferCode lets view 2 give the room of the table of Readies to the code.
+func (s *selection) PreferCode() { s.showsCode = true }
 
-// PrefersCode reports what PreferCode has decided.
+// PrefersCode reports whether view 2 gives that room to the code.
 func (s *selection) PrefersCode() bool { return s.showsCode }
 
 // ShowTable closes all that needs the code pane of view 2.

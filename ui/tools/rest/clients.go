@@ -23,6 +23,7 @@ import (
 	"raftviz/cluster/endpoint"
 	"raftviz/cluster/realtime"
 	"raftviz/cluster/say"
+	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/caption/subject"
@@ -63,10 +64,7 @@ func (t *Tool) Equip(m *screen.Model, o screen.Options) error {
 	if o.AvoidsBusyPorts && !isFree(net.Listen, host, first) {
 		first = 0
 	}
-	var ids []view.NodeID
-	for id := 1; id <= o.Nodes; id++ {
-		ids = append(ids, view.NodeID(id))
-	}
+	ids := setting.Settings{Nodes: o.Nodes}.NodeIDs()
 	ports, err := o.Features.Listen(host, func(id view.NodeID) int {
 		switch {
 		case id == 1 || first == 0:

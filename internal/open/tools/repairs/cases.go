@@ -233,8 +233,7 @@ func (s *site) upgradeSome() {
 	m := []*member{s.victim, s.other}[s.random.IntN(2)]
 	m.Stop()
 	m.Version = etcdtest.NextVersion(m.Version, 1)
-	m.Start()
-	retry(func() error { return m.Put("ready", "1") })
+	s.restart(m)
 	s.write(10)
 }
 

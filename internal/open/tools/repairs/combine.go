@@ -249,7 +249,7 @@ func tally(dirs []string) (ok bool) {
 	counts := map[string]int{}
 	ok = true
 	for _, dir := range dirs {
-		c := readCombination(dir)
+		c := read[combination](dir)
 		counts[fmt.Sprintf("%s: %s", c.Version, c.Result)]++
 		counts[c.Version+": lose acknowledged puts"] += min(c.Lost, 1)
 		if c.Result == breached {
@@ -259,9 +259,4 @@ func tally(dirs []string) (ok bool) {
 	}
 	fmt.Println(string(must(json.MarshalIndent(counts, "", " "))))
 	return ok
-}
-
-func readCombination(dir string) (c *combination) {
-	check(json.Unmarshal(must(os.ReadFile(filepath.Join(dir, "outcome.json"))), &c))
-	return c
 }

@@ -93,7 +93,7 @@ func score(dirs []string) {
 	const wrongChecks = "wrong checks"
 	counts := map[string]int{unsafe: 0, wrongChecks: 0}
 	for _, dir := range dirs {
-		r := read(dir)
+		r := read[recording](dir)
 		p := r.rehearse(dir)
 		differences, dangers := r.compare(p)
 		for _, text := range slices.Concat(dangers, differences, r.WrongChecks) {
@@ -118,7 +118,7 @@ func score(dirs []string) {
 	}
 }
 
-func read(dir string) (r *recording) {
+func read[T any](dir string) (r *T) {
 	check(json.Unmarshal(must(os.ReadFile(filepath.Join(dir, "outcome.json"))), &r))
 	return r
 }

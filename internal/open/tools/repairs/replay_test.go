@@ -21,7 +21,7 @@ func TestTheLabPredictsWhatEtcdDid(t *testing.T) {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			t.Parallel()
 			dir := unzip(t, file)
-			r := read(dir)
+			r := read[recording](dir)
 			p := r.rehearse(dir)
 			if differences, dangers := r.compare(p); len(differences)+len(dangers)+len(r.WrongChecks) > 0 || (p.verdict() == "works") != r.Works {
 				t.Error(p.Verdict(), dangers, differences, r.WrongChecks)
@@ -34,7 +34,7 @@ func TestTheLabPredictsWhatEtcdDid(t *testing.T) {
 func TestTheAdviceForTwoFaultsIsTheOneThatWasFollowed(t *testing.T) {
 	for _, file := range labtest.Sample(archivesIn("testdata/combined"), 3) {
 		dir := unzip(t, file)
-		c, advice := readCombination(dir), adviceIn(dir)
+		c, advice := read[combination](dir), adviceIn(dir)
 		if c.Result == breached || !slices.Equal(advice, c.Advice) {
 			t.Errorf("%s (%s):\n got %q\nwant %q", file, c.Result, advice, c.Advice)
 		}

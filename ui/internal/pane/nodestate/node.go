@@ -71,7 +71,7 @@ var cutPair = []paint.Piece{{}, paint.Label("…"), {}, paint.Plain(" ")}
 
 // findCutMarkedKey returns the key that a lesson points at, if it is the only one and some pairs have no room for it.
 func (n Node) findCutMarkedKey(pairs []paint.Piece) string {
-	keys := n.f.MarkedKeys()
+	keys := n.f.MarkedNames(frame.Key)
 	if len(keys) != 1 {
 		return ""
 	}

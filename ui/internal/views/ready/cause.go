@@ -75,13 +75,16 @@ func (v *readyView) formatShortCause() paint.Piece {
 	return paint.Piece{}
 }
 
+// readyKey names a Ready at a step. Each cached value declares its own key with these fields.
+type readyKey struct {
+	step *view.Step
+	node view.NodeID
+	rd   *view.Ready
+}
+
 // formatShortTitle returns the least that the title of a Ready says.
 func (v *readyView) formatShortTitle() []paint.Piece {
-	type key struct {
-		step *view.Step
-		node view.NodeID
-		rd   *view.Ready
-	}
+	type key readyKey
 	return memo.Get(v.Memo, key{v.Step(v.At), v.ReadyNode(), v.rd}, func() []paint.Piece { return append(v.formatName(), v.formatShortCause()) })
 }
 
@@ -90,11 +93,7 @@ func (v *readyView) causeMessage() (m *view.Message, isOnly bool) {
 	if v.Level != ringlayout.WithNumbers || v.rd != nil && v.rd.IsStart() {
 		return nil, false
 	}
-	type key struct {
-		step *view.Step
-		node view.NodeID
-		rd   *view.Ready
-	}
+	type key readyKey
 	type cause struct {
 		message *view.Message
 		isOnly  bool

@@ -19,11 +19,7 @@ import (
 func Exact(f *frame.Frame) *exact.Ready { return newReadyView(f).exact() }
 
 func (v *readyView) exact() *exact.Ready {
-	type key struct {
-		step *view.Step
-		node view.NodeID
-		rd   *view.Ready
-	}
+	type key readyKey
 	isHidden := v.node == nil || v.hidesExact()
 	if isHidden || v.rd != nil && v.rd.IsStart() || v.rd == nil && !v.node.ReadyWaiting {
 		return nil
