@@ -52,10 +52,7 @@ func SetRaftexample2020(c *sim.Cluster, old bool, on view.NodeID) error {
 	if old {
 		kind, broken = view.RuleBroken, rule.Raftexample2020
 	}
-	var events []view.Event
-	for _, r := range rule.Raftexample2020.Rules() {
-		events = append(events, view.Event{Kind: kind, Node: on, Subject: r})
-	}
+	events := say.Each(rule.Raftexample2020.Rules(), func(r rule.Rule) view.Event { return view.Event{Kind: kind, Node: on, Subject: r} })
 	return changeBehaviour(c, "raftexample", on, func(b *node.Behaviour) { b.Broken = b.Broken&^rule.Raftexample2020 | broken }, events...)
 }
 

@@ -95,11 +95,9 @@ func inFlightNames(c *sim.Cluster) say.Sayer {
 	if len(all) == 0 {
 		return say.Word("none")
 	}
-	names := make([]string, min(len(all), maxNames))
-	for i := range names {
-		f := all[i]
-		names[i] = fmt.Sprintf("#%d %d->%d %v", f.ID, f.From, f.To, f.Type)
-	}
+	names := say.Each(all[:min(len(all), maxNames)], func(f view.InFlight) string {
+		return fmt.Sprintf("#%d %d->%d %v", f.ID, f.From, f.To, f.Type)
+	})
 	if len(all) > maxNames {
 		return say.New("%s and %d more", say.Join(names, ", "), len(all)-maxNames)
 	}

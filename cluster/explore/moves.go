@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -200,10 +201,7 @@ func (s *schedule) isolateLeader() {
 func (s *schedule) anyLink() string {
 	from := s.anyNode(engine.IsAny)
 	to := s.anyNode(func(n *view.Node) bool { return n.ID != from })
-	if to == 0 {
-		to = from
-	}
-	return fmt.Sprintf("%d->%d", from, to)
+	return fmt.Sprintf("%d->%d", from, cmp.Or(to, from))
 }
 
 // link makes one link or all links slow or unreliable.

@@ -76,10 +76,7 @@ func (b *branch) stepAt(m walltime.Moment) (step int, at int64, err error) {
 	var first, last int64
 	for i := b.lab.Oldest(); i <= b.newest(); i++ {
 		if at := b.lab.Step(i).Time(); at != 0 {
-			if first == 0 {
-				first = at
-			}
-			first, last = min(first, at), max(last, at)
+			first, last = min(cmp.Or(first, at), at), max(last, at)
 		}
 	}
 	if last == 0 {

@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/internal/random"
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
@@ -130,18 +131,11 @@ func (t *try) untilCommit(id view.NodeID) {
 }
 
 // leaderOr returns the leader, or id if there is none.
-func (t *try) leaderOr(id view.NodeID) view.NodeID {
-	if leader := t.Lab.View().Leader(); leader != 0 {
-		return leader
-	}
-	return id
-}
+func (t *try) leaderOr(id view.NodeID) view.NodeID { return cmp.Or(t.Lab.View().Leader(), id) }
 
 // groupWith returns a node and others at random, size in all.
-func (t *try) groupWith(id view.NodeID, size int) (group []view.NodeID) {
-	for _, n := range t.Lab.View().Nodes {
-		group = append(group, n.ID)
-	}
+func (t *try) groupWith(id view.NodeID, size int) []view.NodeID {
+	group := say.Each(t.Lab.View().Nodes, func(n *view.Node) view.NodeID { return n.ID })
 	for len(group) > size {
 		if i := t.chance.Below(len(group)); group[i] != id {
 			group = slices.Delete(group, i, i+1)

@@ -1,6 +1,7 @@
 package datadir
 
 import (
+	"cmp"
 	"errors"
 	"io/fs"
 	"os"
@@ -14,10 +15,7 @@ import (
 
 // walPart describes the WAL. An empty folder member/wal shows that it is lost, because etcd creates none with --wal-dir.
 func (r *reader) walPart() repair.Part {
-	p := repair.Part{Path: r.place.WAL}
-	if p.Path == "" {
-		p.Path = filepath.Join(filepath.Dir(r.place.Snap), "wal")
-	}
+	p := repair.Part{Path: cmp.Or(r.place.WAL, filepath.Join(filepath.Dir(r.place.Snap), "wal"))}
 	switch {
 	case !exists(p.Path):
 		p.State = repair.NotGiven
@@ -29,10 +27,7 @@ func (r *reader) walPart() repair.Part {
 
 // databasePart describes the database. A member needs none if its WAL is whole, and its folder member/snap has no snapshot.
 func (r *reader) databasePart() repair.Part {
-	folder := r.place.Snap
-	if folder == "" {
-		folder = filepath.Join(filepath.Dir(filepath.Clean(r.place.WAL)), "snap")
-	}
+	folder := cmp.Or(r.place.Snap, filepath.Join(filepath.Dir(filepath.Clean(r.place.WAL)), "snap"))
 	p := repair.Part{Path: filepath.Join(folder, databaseName)}
 	if r.database != nil {
 		p.Path = filepath.Join(folder, r.database.Name()) // it can be one that the leader has sent

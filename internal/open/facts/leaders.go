@@ -1,6 +1,7 @@
 package facts
 
 import (
+	"cmp"
 	"slices"
 	"sort"
 
@@ -210,7 +211,7 @@ func (f *Facts) termLeft(why int) uint64 {
 // linkTerms sets Next. A leadership is lost when the next one begins, or earlier.
 func linkTerms(leaders []*Leadership) {
 	byTerm, last := slices.Clone(leaders), map[*History]*Leadership{}
-	sort.SliceStable(byTerm, func(a, b int) bool { return byTerm[a].Term < byTerm[b].Term })
+	slices.SortStableFunc(byTerm, func(a, b *Leadership) int { return cmp.Compare(a.Term, b.Term) })
 	for _, r := range byTerm {
 		if before := last[r.History]; before != nil && before.Term != 0 && before.Term < r.Term {
 			if before.Next = r; before.Lost == None || r.Line < before.Lost {

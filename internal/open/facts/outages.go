@@ -3,6 +3,7 @@ package facts
 import (
 	"slices"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/internal/open/evidence"
 )
@@ -13,12 +14,9 @@ type Outage struct{ Break }
 // startTogether is the time within which the members of a cluster count as started together.
 const startTogether = 3 * proberDelay
 
-func (f *Facts) findOutages() (all []*Outage) {
+func (f *Facts) findOutages() []*Outage {
 	serious := slices.DeleteFunc(slices.Clone(f.Breaks), func(b *Break) bool { return !f.isSerious(b) })
-	for _, group := range Episodes(serious, jitter, func(b *Break) (view.NodeID, Span) { return b.Peer, b.Span }) {
-		all = append(all, f.outageOf(group))
-	}
-	return all
+	return say.Each(Episodes(serious, jitter, func(b *Break) (view.NodeID, Span) { return b.Peer, b.Span }), f.outageOf)
 }
 
 // isSerious reports whether a break says something about its peer.

@@ -159,8 +159,7 @@ func addLastIndexes(members []Member, e *evidence.Evidence) {
 	}
 	for k, s := range starts {
 		if l := lines[k]; len(s) == 1 && len(l) == 1 && s[0].nextIndex == 0 {
-			source := e.Source(l[0])
-			s[0].nextIndex, s[0].line = l[0].Index+1, &source
+			s[0].nextIndex, s[0].line = l[0].Index+1, new(e.Source(l[0]))
 		}
 	}
 }

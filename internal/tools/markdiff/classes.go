@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"raftviz/cluster/say"
 )
 
 // This file generates class lists. The students of a class deserve different points, so a mark shows whose file has counted.
@@ -66,10 +68,7 @@ func classInputs(random *rand.Rand) (all []input) {
 }
 
 func classInput(random *rand.Rand, l layout, path string) input {
-	var class []student
-	for _, i := range random.Perm(len(students))[:classSize+1] {
-		class = append(class, students[i])
-	}
+	class := say.Each(random.Perm(len(students))[:classSize+1], func(i int) student { return students[i] })
 	in := input{files: map[string]string{"goal.raft": "cluster nodes=1\nstudent\n"}, deserved: map[string]int{}}
 	rows := slices.Clone(l.above)
 	for points, s := range class {

@@ -103,8 +103,7 @@ func (p *Pager) Key(size Size, action keyaction.ID, k tea.KeyMsg) Result {
 	case keyaction.DialogCopy:
 		return Copy
 	case keyaction.DialogSearch:
-		input := prompt.NewInput("")
-		p.shown.Search, p.shown.Match, p.from = &input, nil, p.clamp(size)
+		p.shown.Search, p.shown.Match, p.from = new(prompt.NewInput("")), nil, p.clamp(size)
 	case keyaction.DialogNextPlace:
 		p.next(size, 1)
 	case keyaction.DialogPlaceBefore:

@@ -1,6 +1,7 @@
 package inspect
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -117,10 +118,7 @@ const maxQuotedBytes = 4096
 
 func exactFields(row *exact.Row) (g group) {
 	for _, f := range row.Fields {
-		name, value := f.Name, any(f.Value)
-		if name == "" {
-			name = row.Label
-		}
+		name, value := cmp.Or(f.Name, row.Label), any(f.Value)
 		if f.Paper != "" {
 			value = say.New("%s; the Raft paper calls it %s", f.Value, f.Paper)
 		}

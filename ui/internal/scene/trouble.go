@@ -81,12 +81,8 @@ func mayAcknowledge(v *view.View, l *view.Node, id view.NodeID, index uint64) bo
 	if n == nil || l.ProgressOf(id).Match >= index || !v.Exchange(l.ID, id).Lasting() {
 		return true
 	}
-	for _, m := range v.Messages {
-		if m.From == id || m.To == id && n.Up {
-			return true
-		}
-	}
-	return n.Up && n.Log.Last() >= index
+	mayLeadToAnswer := func(m view.InFlight) bool { return m.From == id || m.To == id && n.Up }
+	return slices.ContainsFunc(v.Messages, mayLeadToAnswer) || n.Up && n.Log.Last() >= index
 }
 
 // unanswered says why a leader reaches no quorum. All forms but the shortest name each voter that it does not reach.

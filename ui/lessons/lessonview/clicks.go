@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftviz/cluster/say"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/glossary"
 	"raftviz/ui/lang"
@@ -223,12 +224,9 @@ func explainTerms(in lang.Language, names []string) (blocks []walkthrough.Block)
 }
 
 func formatOutputs(l *frame.Lesson) []walkthrough.Block {
-	var lines []string
-	for _, out := range l.Outputs {
-		lines = append(lines, strings.TrimRight(out, "\n"))
-	}
-	if lines == nil || l.Step.HidesOutput {
+	if len(l.Outputs) == 0 || l.Step.HidesOutput {
 		return nil
 	}
+	lines := say.Each(l.Outputs, func(out string) string { return strings.TrimRight(out, "\n") })
 	return []walkthrough.Block{codeOf(lines)}
 }

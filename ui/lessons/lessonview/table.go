@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftviz/cluster/say"
 	"raftviz/ui/grid"
 	"raftviz/ui/paint"
 	"raftviz/walkthrough"
@@ -27,10 +28,7 @@ func (p *page) table(rows [][]walkthrough.Cell, plain grid.Style) {
 		head = plain
 	}
 	p.tableRow(rows[0], widths, head)
-	var rule []string
-	for _, w := range widths {
-		rule = append(rule, strings.Repeat("─", w))
-	}
+	rule := say.Each(widths, func(w int) string { return strings.Repeat("─", w) })
 	p.line(paint.Label(strings.Join(rule, strings.Repeat(" ", columnGap))))
 	for _, row := range rows[1:] {
 		p.tableRow(row, widths, plain)

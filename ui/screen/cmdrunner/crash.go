@@ -44,8 +44,7 @@ func (c *Crash) Guard() {
 	if r := recover(); r != nil {
 		stack := debug.Stack()
 		c.once.Do(func() {
-			err := c.engine.saveCrash(r, stack)
-			c.err.Store(&err)
+			c.err.Store(new(c.engine.saveCrash(r, stack)))
 			go c.quit()
 		})
 	}

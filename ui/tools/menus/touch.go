@@ -156,10 +156,7 @@ func nodeItem(m *screen.Model, b *screen.Binding, id view.NodeID) screen.Item {
 
 // messagesMenu lists the messages in flight. An arrow has only one row, which a finger can miss.
 func messagesMenu(m *screen.Model) screen.Item {
-	var items []screen.Item
-	for _, f := range m.Viewer.View().Messages {
-		items = append(items, messageMenu(m, f))
-	}
+	items := say.Each(m.Viewer.View().Messages, func(f view.InFlight) screen.Item { return messageMenu(m, f) })
 	if len(items) > 1 {
 		items = append(items, submenu(m, m.T("all messages"), messageItems(m, "all")...))
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
@@ -157,11 +158,7 @@ func (t *Attempt[F]) IsHeard(at int) bool {
 
 // Actions returns the actions that have made steps.
 func (t *Attempt[F]) Actions() []Action {
-	actions := make([]Action, len(t.Done))
-	for i, d := range t.Done {
-		actions[i] = d.Action
-	}
-	return actions
+	return say.Each(t.Done, func(d DoneAction) Action { return d.Action })
 }
 
 // SingleActions returns actions that make the same steps, without the commands that run the schedule. `settle` and `run`

@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"strings"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
@@ -25,11 +26,7 @@ func Comment(text string) (lines []string) {
 
 // ListOf returns nodes as commands read them: "1,2".
 func ListOf(nodes []view.NodeID) string {
-	var words []string
-	for _, id := range nodes {
-		words = append(words, fmt.Sprintf("%d", id))
-	}
-	return strings.Join(words, ",")
+	return strings.Join(say.Each(nodes, func(id view.NodeID) string { return fmt.Sprintf("%d", id) }), ",")
 }
 
 // numbers matches node IDs, indexes and terms in a text.

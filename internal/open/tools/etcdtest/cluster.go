@@ -17,6 +17,8 @@ import (
 	"sync/atomic"
 	"syscall"
 	"time"
+
+	"raftviz/cluster/say"
 )
 
 // Versions are the versions that build-etcd provides.
@@ -154,10 +156,7 @@ func (m *Member) Ctl(args ...string) (string, error) {
 
 // InitialCluster returns the flag that lists the members.
 func InitialCluster(members ...*Member) string {
-	var all []string
-	for _, m := range members {
-		all = append(all, m.Name+"="+m.PeerURL())
-	}
+	all := say.Each(members, func(m *Member) string { return m.Name + "=" + m.PeerURL() })
 	return "--initial-cluster=" + strings.Join(all, ",")
 }
 

@@ -21,6 +21,7 @@ import (
 	"syscall"
 	"time"
 
+	"raftviz/cluster/say"
 	"raftviz/internal/open/tools/accuracy"
 	"raftviz/internal/open/tools/etcdtest"
 )
@@ -70,10 +71,7 @@ func (x *example) newNode() *exampleNode {
 func (x *example) start(n *exampleNode) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	var peers []string
-	for _, other := range x.nodes {
-		peers = append(peers, "http://"+other.peer)
-	}
+	peers := say.Each(x.nodes, func(other *exampleNode) string { return "http://" + other.peer })
 	_, port, _ := strings.Cut(n.api, ":")
 	cmd := exec.Command(x.program, "--id", strconv.Itoa(n.id), "--cluster", strings.Join(peers, ","), "--port", port, fmt.Sprint("--join=", n.joins))
 	cmd.Dir, cmd.Env, cmd.SysProcAttr = x.dir, []string{"TZ=UTC"}, &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}

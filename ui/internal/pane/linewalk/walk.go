@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"raftviz/cluster/debuggee/linelog"
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
@@ -132,9 +133,5 @@ func ShortName(function string) string {
 
 // Path returns the names of the calls in a stack: "startRaft › replayWAL".
 func Path(stack []*linelog.Site) string {
-	var names []string
-	for _, s := range stack {
-		names = append(names, ShortName(s.Function))
-	}
-	return strings.Join(names, " › ")
+	return strings.Join(say.Each(stack, func(s *linelog.Site) string { return ShortName(s.Function) }), " › ")
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"sort"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/notate"
@@ -42,7 +43,7 @@ func measureColumns(columns []column) (width int) {
 }
 
 // divide returns the fewest columns in which so many of the newest indexes stand alone.
-func (n *node) divide(places []row, singles int) (columns []column) {
+func (n *node) divide(places []row, singles int) []column {
 	ends := n.borders()
 	newest := slices.Max(ends)
 	for i := range min(uint64(singles), newest) {
@@ -63,10 +64,7 @@ func (n *node) divide(places []row, singles int) (columns []column) {
 			first = last + 1
 		}
 	}
-	for _, s := range spans {
-		columns = append(columns, column{s, measureSpan(places, s)})
-	}
-	return columns
+	return say.Each(spans, func(s view.Span) column { return column{s, measureSpan(places, s)} })
 }
 
 // findLastAlike returns the last index up to end that is like first. Between two borders, no kind of cell comes back.

@@ -91,12 +91,8 @@ func mainWaves(all []ticksummary.Wave, rows int) (shown []ticksummary.Wave, hidd
 func answersHeartbeats(w ticksummary.Wave) bool { return w.First.Type == raftpb.MsgHeartbeatResp }
 
 func (w wires) hasPosts(wave ticksummary.Wave) bool {
-	for _, peer := range wave.Peers {
-		if peer == wave.Hub || w.post(peer) < 0 {
-			return false
-		}
-	}
-	return w.post(wave.Hub) >= 0
+	lacksPost := func(peer view.NodeID) bool { return peer == wave.Hub || w.post(peer) < 0 }
+	return w.post(wave.Hub) >= 0 && !slices.ContainsFunc(wave.Peers, lacksPost)
 }
 
 // drawWave draws an arrow between the hub and each peer. The arrows on one side share their line, and all share a label.

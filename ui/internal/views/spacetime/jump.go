@@ -75,17 +75,9 @@ func unrelatedRound(f *frame.Frame, rounds []int, i, by int) int {
 }
 
 func shareHeartbeat(a, b *view.Step) bool {
-	for _, m := range a.Messages {
-		if !m.IsPlainHeartbeat() {
-			continue
-		}
-		for _, other := range b.Messages {
-			if other.ID == m.ID {
-				return true
-			}
-		}
-	}
-	return false
+	return slices.ContainsFunc(a.Messages, func(m view.InFlight) bool {
+		return m.IsPlainHeartbeat() && slices.ContainsFunc(b.Messages, func(other view.InFlight) bool { return other.ID == m.ID })
+	})
 }
 
 // stepsWithout yields the steps from..to without a part of each jump. The first step after a jump has its rounds.
