@@ -19,7 +19,7 @@ func (c *collector) addIfAnswers(f homework) bool {
 	if strings.EqualFold(filepath.Ext(f.path), ".csv") {
 		_, f.answers, _ = script.ReadAs(f.path, nil, say.Word("a file of answers"), maxAnswersBytes) // its line reports an error
 	}
-	isAnswers := gradebook.AnswersBeginning.MatchString(f.answers)
+	isAnswers := gradebook.AnswersHeadings.MatchString(f.answers)
 	if isAnswers {
 		c.answers = append(c.answers, f)
 	}
@@ -37,6 +37,9 @@ func (s *markSheet) addAnswers(ctx context.Context, files []homework, class grad
 			line = "skipped: its path names a student, who can have written these answers; if serve has written them, move the file"
 		case err != nil:
 			line = "skipped: " + err.Error()
+			for _, student := range s.class.Students {
+				s.book.AddDoubt(student, printable(f.name())+": its answers count for nobody")
+			}
 		case !s.csv && s.xlsx == "" && (s.json || !s.ofLesson):
 			line = "skipped: only a table has answers; give --csv or --xlsx"
 		default:

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"fmt"
 	"os"
 	"path/filepath"
 
@@ -69,6 +70,10 @@ func (p *picture) exportFolder(ctx context.Context, dir string, withText bool, h
 	for i, l := range course.Lessons {
 		if all[i], err = p.DrawLesson(ctx, l, withText, hasAnswers(l)); err != nil {
 			return err
+		}
+		if l.Withholds && !hasAnswers(l) {
+			_ = bar.Clear()
+			fmt.Fprintln(os.Stderr, say.Printable(l.File)+": it has withhold, so it is a worksheet without answers")
 		}
 		_ = bar.Add(1)
 	}

@@ -22,7 +22,7 @@ func (h *Hall) formatDue(m *screen.Model, layout string) string {
 // withLateFiles adds to the receipt of a hand-in how many of the guest's files are late.
 func (g *guest) withLateFiles(m *screen.Model, receipt string) string {
 	if late := g.student.CountFiles(g.hall.isLate); late > 0 && receipt != "" {
-		return m.F("%s; %s", receipt, m.Plural(late, "1 of your files is late", "%d of your files are late"))
+		return m.F("%s; late files: %d; punctual work still counts", receipt, late)
 	}
 	return receipt
 }

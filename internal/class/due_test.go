@@ -78,7 +78,7 @@ func TestALateHandInIsCalledLate(t *testing.T) {
 		anna.Press("1", " ")
 		anna.openStep(1)
 		for _, line := range []string{"campaign 3; settle", "hand-in"} {
-			if anna.Enter(line); strings.Contains(anna.M.View(), "1 of your files is late") != isLate {
+			if anna.Enter(line); strings.Contains(anna.M.View(), "late files: 1") != isLate {
 				t.Errorf("with the deadline %v, %q shows\n%s", due, line, anna.M.View())
 			}
 		}

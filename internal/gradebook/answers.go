@@ -40,39 +40,43 @@ type vote struct {
 }
 
 var (
-	// AnswersBeginning matches a file of answers. Its group is the separator, which a spreadsheet can have changed.
-	AnswersBeginning = regexp.MustCompile(`^"?student"?([,;\t])"?place"?[,;\t]`)
-	questionHeading  = regexp.MustCompile(`^('?(.+?) (\d+)(?:: (.*))?) \(right: (.+)\)$`)
-	choicePattern    = regexp.MustCompile(`^\d(\+\d)*$`)
+	// AnswersHeadings finds the headings of a file of answers. Its group is the separator, which a spreadsheet can have changed.
+	AnswersHeadings = regexp.MustCompile(`(?i)(?:student|place|out of)[ "]*([,;\t]).*[(（]right[:：]`)
+	questionHeading = regexp.MustCompile(`(?i)^('?(.+?) (\d+)(?:: (.*))?) \(right: (.+)\)$`)
+	choicePattern   = regexp.MustCompile(`^\d(\+\d)*$`)
 )
 
-// ParseAnswers reads a text that AnswersBeginning matches.
+// ParseAnswers reads a text that AnswersHeadings matches.
 func ParseAnswers(path, text string, e office.Encoding) (Answers, error) {
-	separator := AnswersBeginning.FindStringSubmatch(text)[1]
+	separator := AnswersHeadings.FindStringSubmatch(text)[1]
 	text, err := e.Decode(text)
 	if err != nil {
 		return Answers{}, say.Errorf(`the text is %w; save it as "CSV UTF-8", or give --encoding`, err)
 	}
 	reader := csv.NewReader(strings.NewReader(text))
-	reader.Comma = rune(separator[0])
+	reader.Comma, reader.LazyQuotes = rune(separator[0]), true
 	rows, err := reader.ReadAll()
 	if err != nil {
 		return Answers{}, err
 	}
-	a, headings := Answers{path: path}, rows[0]
-	cell := func(row []string, heading string) string {
-		return record{cells: row}.cell(slices.Index(headings, heading))
+	records := say.Each(rows, func(cells []string) record { return record{cells: say.Each(cells, strings.TrimSpace)} })
+	a, headings := Answers{path: path}, records[0]
+	isStudent := func(heading string) bool { return strings.HasSuffix(headingOf(heading), "student") } // it can have a garbled byte order mark
+	student, place, key := slices.IndexFunc(headings.cells, isStudent), headings.find("place"), headings.find("key")
+	if student < 0 || !slices.ContainsFunc(headings.cells, questionHeading.MatchString) {
+		return Answers{}, say.Errorf(`the first row needs the heading "student", and one such as "election 3: Who wins? (right: 2)"`)
 	}
-	voters := say.Each(rows[1:], func(row []string) voter { // like a hand-in whose path names nobody
-		return voter{File{Path: "homework.raft", Root: ".", Student: strings.TrimPrefix(row[0], "'"), Key: cell(row, "key")}, row[1], map[int]vote{}}
+	voters := say.Each(records[1:], func(r record) voter { // like a hand-in whose path names nobody
+		return voter{File{Path: "homework.raft", Root: ".", Student: strings.TrimPrefix(r.cell(student), "'"), Key: r.cell(key)}, r.cell(place), map[int]vote{}}
 	})
-	for i, heading := range headings {
+	for i, heading := range headings.cells {
 		m := questionHeading.FindStringSubmatch(heading)
 		if m == nil {
 			continue
 		}
-		for n, row := range rows[1:] {
-			choice, written := strings.TrimSpace(row[i]), cell(row, m[1]+" (time)")
+		times := slices.IndexFunc(headings.cells, func(other string) bool { return strings.EqualFold(other, m[1]+" (time)") })
+		for n, r := range records[1:] {
+			choice, written := r.cell(i), r.cell(times)
 			at, err := time.Parse(time.RFC3339, written)
 			switch {
 			case choice == "":

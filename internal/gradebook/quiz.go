@@ -129,7 +129,8 @@ func (z Quiz) enterVotes(file Answers, questions []*question) {
 	}
 }
 
-// enter keeps the last of a student's answers up to the deadline. row begins a doubt.
+// enter keeps the last punctual answer of a student's first place. At another place, they can have seen the result already.
+// row begins a doubt.
 func (z Quiz) enter(q *question, student string, now answer, row string) {
 	if z.Due != nil && now.at.After(*z.Due) {
 		z.Book.AddLate(student, q.String(), Late{At: now.at.In(z.Due.Location()), Points: now.points, Of: 1})
@@ -139,11 +140,12 @@ func (z Quiz) enter(q *question, student string, now answer, row string) {
 		z.Note("some answers have no time, and count")
 	}
 	before, again := q.answers[student]
-	if !before.at.After(now.at) {
+	isSamePlace, isEarlier := before.place == now.place, now.at.Before(before.at)
+	if !again || isSamePlace && !isEarlier || !isSamePlace && isEarlier {
 		q.answers[student] = now
 	}
-	if hasChangedVote := before.place == now.place && !before.at.Equal(now.at); again && before.points != now.points && !hasChangedVote {
-		z.doubt(fmt.Sprintf("%s%s has another answer to %s, and the later one counts", row, student, q), student)
+	if again && before.points != now.points {
+		z.doubt(fmt.Sprintf("%sanother row has a different answer to %s; points: %d", row, q, q.answers[student].points), student)
 	}
 }
 

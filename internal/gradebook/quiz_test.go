@@ -3,6 +3,7 @@ package gradebook
 import (
 	"fmt"
 	"math/rand/v2"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -50,7 +51,8 @@ func TestAQuestionCountsOnce(t *testing.T) {
 		"another title":   {"student,place,week 2: Which? (right: 1)\nAnna,1,1\n", "2,2"},
 		"a repeated one":  {"student,place,week 1: Who? (right: 1),week 2: Who? (right: 1)\nAnna,1,2,1\n", "2,3"},
 		"moved options":   {"student,place,week 2: Who? (right: 3)\nAnna,1,3\n", "2,2"},
-		"a changed vote":  {"student,place,week 2: Who? (right: 1),week 2: Who? (time)\nAnna,1,2," + early + "\n", "1,2"},
+		"a garbled mark":  {"ï»¿" + first, "2,2"},
+		"moved columns":   {"Place, Student, week 5: How? (Right: 1)\n1, Anna, 1\n", "3,3"},
 		"an unknown one":  {"student,place,week 7: When? (right: unknown)\nAnna,1,2\n", "2,2"},
 		"a spreadsheet's": {"\"student\";\"place\";\"week 2: Who? (right: 1)\";note\nAnna;1; 1;good\n;;;\n", "2,2"},
 	} {
@@ -64,12 +66,15 @@ func TestAQuestionCountsOnce(t *testing.T) {
 func TestDifferentAnswersOfOneStudentAreADoubt(t *testing.T) {
 	const headings = "student,place,week 2: Who? (right: 1),week 2: Who? (time)\n"
 	for name, c := range map[string]struct{ first, second, score string }{
-		"two places":         {"Anna,1,2," + due + "\nanna,2,1," + early, "", "0,1"},
+		"the first place":    {"Anna,1,2," + due + "\nanna,2,1," + early, "", "1,1"},
+		"not the second":     {"Anna,1,2," + early, "anna,2,1," + due, "0,1"},
+		"a changed vote":     {"Anna,1,2," + early, "Anna,1,1," + due, "1,1"},
+		"an older copy":      {"Anna,1,2," + due, "Anna,1,1," + early, "0,1"},
 		"an edited cell":     {"Anna,1,2," + early, "Anna,1,1," + early, "1,1"},
 		"two files, no time": {"Anna,1,1,", "Anna,1,2,", "0,1"},
 	} {
 		table, _ := gradeAnswers(t, Quiz{}, "answers-10.csv", headings+c.second, "answers-2.csv", headings+c.first)
-		if !strings.HasSuffix(table, `Anna has another answer to week step 2, and the later one counts",`+c.score+"\n") {
+		if !strings.HasSuffix(table, "a different answer to week step 2; points: "+c.score[:1]+`",`+c.score+"\n") {
 			t.Errorf("%s: the table is\n%s", name, table)
 		}
 	}
@@ -136,6 +141,14 @@ func TestADamagedFileOfAnswersIsAnError(t *testing.T) {
 	}
 }
 
+func TestAFileOfAnswersNeedsItsHeadings(t *testing.T) {
+	for _, text := range []string{"place,week 2 (right: 1)\n1,1\n", "student,week 2 （right：1）\nAnna,1\n", "Marks,\nstudent,week 2 (right: 1)\n"} {
+		if _, err := ParseAnswers("answers.csv", text, office.Encoding{}); err == nil || !strings.Contains(err.Error(), "the first row needs") {
+			t.Errorf("%q: %v", text, err)
+		}
+	}
+}
+
 func TestAStudentsUploadIsNoFileOfTheClass(t *testing.T) {
 	guessed := Class{Students: []string{"Anna Li"}}
 	for file, want := range map[[2]string]bool{
@@ -177,14 +190,13 @@ func TestScoresEqualAPlainLedger(t *testing.T) {
 			}
 			files = append(files, fmt.Sprintf("%d-%d.csv", r.IntN(9), file), text)
 		}
-		want := "student,total,week: right answers,week: questions\n"
+		table, _ := gradeAnswers(t, Quiz{}, files...)
 		for s := range students {
-			if all := strings.Join(choices[s][:], ""); all != "" {
-				want += fmt.Sprintf("%c,0,%d,%d\n", 'A'+s, strings.Count(all, "2"), questions)
+			all := strings.Join(choices[s][:], "")
+			want := fmt.Sprintf(`(?m)^%c,.*,%d,%d$`, 'A'+s, strings.Count(all, "2"), questions)
+			if regexp.MustCompile(want).MatchString(table) != (all != "") {
+				t.Fatalf("seed %d: the table is\n%swant %s", seed, table, want)
 			}
-		}
-		if table, _ := gradeAnswers(t, Quiz{}, files...); table != want {
-			t.Fatalf("seed %d: the table is\n%swant\n%s", seed, table, want)
 		}
 	}
 }

@@ -211,7 +211,7 @@ func TestPicturesForPaperNameNoKeys(t *testing.T) {
 
 func TestAPictureOfTheClusterHasWhatIsBelowTheCaption(t *testing.T) {
 	l := parse(t, marked("view=cluster", "", strings.Repeat("Text.\n\n", 9)+"Finally."))
-	pictures, _, err := Picture{Width: 120, Height: 36}.drawLesson(l, true, true)
+	pictures, _, err := Picture{Width: 120, Height: 36}.drawSteps(l, true, true)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -13,7 +13,7 @@ func TestAWorksheetDoesNotExplainItsQuestion(t *testing.T) {
 	l := parse(t, "+++\ntitle = 'A'\nlang = 'en'\nminutes = 1\n+++\n## A\n```question\nWho?\n- a :: true\n- b :: false\n```\n```raft view=logs\nsettle\n```\n")
 	p := Picture{Width: 100, Height: 30, Appearance: screen.Appearance{Language: lang.English}}
 	for _, answers := range []bool{false, true} {
-		pictures, _, err := p.drawLesson(l, false, answers)
+		pictures, _, err := p.drawSteps(l, false, answers)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -56,7 +56,7 @@ func TestOnlyAQuestionThatSharesItsSheetGetsLittleRoom(t *testing.T) {
 
 func TestAWorksheetLeavesTheReadyOfAPracticeQuestionOpen(t *testing.T) {
 	p := Picture{Width: 100, Height: 30, Appearance: screen.Appearance{Language: lang.English}}
-	pictures, _, err := p.drawLesson(walkthrough.OwnLesson("en", "practice-replication"), false, false)
+	pictures, _, err := p.drawSteps(walkthrough.OwnLesson("en", "practice-replication"), false, false)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -154,7 +154,7 @@ func (s *Student) confirmName(name string) error {
 		return nil
 	}
 	s.askedName = name
-	return say.Errorf("the name %s is in use; if that is you, enter it again; if not, add a number", name)
+	return say.Errorf("%s is in use; enter it again if that is you, or add a number", name)
 }
 
 // isNameOfOther reports whether another place or its file has a name.
