@@ -12,6 +12,7 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/internal/live"
 	"raftviz/ui/frame"
+	"raftviz/ui/screen/player"
 	"raftviz/ui/screen/screentest"
 )
 
@@ -237,10 +238,29 @@ func TestAPollDoesNotUndoACommandThatRanAfterIt(t *testing.T) {
 	}
 	m.maxWait = screentest.WaitLimit
 	m.Update(tea.WindowSizeMsg{Width: 120, Height: 40})
-	m.mode.(*liveMode).poll(m)
+	m.mode.(*liveMode).poll(m, player.Frame)
 	stale := m.TakeCmds()()
 	m.Update(func() { m.Run("goto 3") })
 	if m.Update(stale); m.Viewer.At() != 3 {
 		t.Errorf("step %d is shown, want step 3", m.Viewer.At())
+	}
+}
+
+func TestOnlyAFloodOfStepsSlowsTheFrames(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		name         string
+		steps        int
+		waited, want time.Duration
+	}{
+		{"no step", 0, player.Frame, player.Frame},
+		{"a tick of nine nodes", 90, player.Frame, player.Frame},
+		{"a flood begins", 500, player.Frame, floodFrame},
+		{"it goes on", 2_000, floodFrame, floodFrame},
+		{"three ticks of nine nodes follow it", 270, floodFrame, player.Frame},
+	} {
+		if got := nextPoll(c.steps, c.waited); got != c.want {
+			t.Errorf("%s: the next poll is after %v, want %v", c.name, got, c.want)
+		}
 	}
 }
