@@ -20,9 +20,16 @@ func (r *Recorder) Ask(request *view.Request) {
 
 // SetAnswer sets the answer from the current step on.
 func (r *Recorder) SetAnswer(a view.Answer) {
-	if r.timing.Answer != a {
+	before := r.timing
+	switch {
+	case before.Answer == a:
+		return
+	case r.otherAnswer != nil && r.otherAnswer.Answer == a:
+		r.timing, r.inRound = r.otherAnswer, nil
+	default:
 		r.ChangeTiming().Answer = a
 	}
+	r.otherAnswer = before
 }
 
 // noteAnswer sets the answer if the events of the current step end the request of the last command.

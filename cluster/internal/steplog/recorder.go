@@ -51,6 +51,8 @@ type Recorder struct {
 	// timing is shared by all steps between rounds of ticks. inRound has those within a round, by their field Ticked.
 	timing  *view.Timing
 	inRound map[view.NodeID]*view.Timing
+	// otherAnswer is an earlier Timing that differs from timing only in its Answer, or nil. Puts alternate between the two.
+	otherAnswer *view.Timing
 	// machineError is the result of the next Record, nil for none.
 	machineError error
 }

@@ -2,6 +2,7 @@ package steplog
 
 import (
 	"errors"
+	"reflect"
 	"slices"
 	"testing"
 
@@ -173,5 +174,32 @@ func TestLargeStepsAreForgottenEarlier(t *testing.T) {
 		if kept := r.Len() - r.History.Oldest(); kept < tt.least || kept > tt.most {
 			t.Errorf("%s: %d steps are kept, want %d..%d", name, kept, tt.least, tt.most)
 		}
+	}
+}
+
+func TestAnAnswerThatComesAgainKeepsTheRestOfTheTiming(t *testing.T) {
+	t.Parallel()
+	r, put := newRecorder(), view.Answer{Status: statusNoContent}
+	var got []*view.Timing
+	var want []view.Timing
+	for i, a := range []view.Answer{put, {}, put, put, {}, put, {Status: StatusNotFound}, {}, put} {
+		if i == 4 {
+			r.ChangeTiming().Filled = true
+		}
+		r.SetAnswer(a)
+		inRound := &view.Step{}
+		if _, err := r.Record(inRound, 2); err != nil {
+			t.Fatal(err)
+		}
+		got = append(got, record(t, r).Timing, inRound.Timing)
+		want = append(want, view.Timing{Answer: a, Filled: i >= 4}, view.Timing{Answer: a, Filled: i >= 4, Ticked: 2})
+	}
+	for i := range got {
+		if !reflect.DeepEqual(*got[i], want[i]) {
+			t.Errorf("timing %d is %+v, want %+v", i, *got[i], want[i])
+		}
+	}
+	if got[0] != got[4] {
+		t.Error("two puts do not share their Timing")
 	}
 }

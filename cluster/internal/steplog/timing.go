@@ -4,7 +4,7 @@ import "raftviz/cluster/view"
 
 // ChangeTiming returns the Timing of the current step and the later ones, which no earlier step shares.
 func (r *Recorder) ChangeTiming() *view.Timing {
-	r.timing, r.inRound = new(*r.timing), nil
+	r.timing, r.inRound, r.otherAnswer = new(*r.timing), nil, nil
 	return r.timing
 }
 
