@@ -156,15 +156,8 @@ func (d mode) Local(id view.NodeID) bool { return d.outside.Local(id) }
 func (d mode) Address(id view.NodeID) ([]byte, error) { return d.outside.Address(id) }
 
 func (d mode) Configure(c *node.Config) {
-	c.Unlocked, c.LogBytes = d.unlocked, setting.LiveLogBytes
+	c.Lock, c.LogBytes = &d.locks.State, setting.LiveLogBytes
 	c.Configured = func(cc raftpb.ConfChangeV2, now *view.Config) { d.outside.Configured(c.ID, cc, now) }
-}
-
-// unlocked releases the lock while write runs: see node.Config.Unlocked.
-func (d *Driver) unlocked(write func() error) error {
-	d.locks.State.Unlock()
-	defer d.locks.State.Lock()
-	return write()
 }
 
 func (d mode) Connect(id view.NodeID, n *node.Node) error {
