@@ -10,7 +10,8 @@ import (
 
 // JSON returns the content as a JSON object with sorted keys.
 func (s *State) JSON() []byte {
-	pieces, comma, colon := [][]byte{[]byte("{")}, []byte(","), []byte(":")
+	comma, colon := []byte(","), []byte(":")
+	pieces := append(make([][]byte, 0, 4*s.Len()+2), []byte("{"))
 	for key, value := range s.All {
 		if len(pieces) > 1 {
 			pieces = append(pieces, comma)

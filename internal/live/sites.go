@@ -38,5 +38,5 @@ func RefuseOtherSites(h http.Handler, ours func(name string) bool) http.Handler 
 // foreign reports whether a host name can belong to another site. Such a name has a dot, is not an
 // IP address, and does not end in .localhost.
 func foreign(name string) bool {
-	return net.ParseIP(name) == nil && strings.Contains(name, ".") && !strings.HasSuffix(strings.ToLower(name), ".localhost")
+	return strings.Contains(name, ".") && net.ParseIP(name) == nil && !strings.HasSuffix(strings.ToLower(name), ".localhost")
 }

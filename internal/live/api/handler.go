@@ -92,7 +92,7 @@ func (h *handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 // request must arrive before the server's read deadline. Then body removes the deadline. Otherwise it
 // would end the request while it waits for its answer.
 func body(w http.ResponseWriter, r *http.Request) (string, error) {
-	data, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxBodyBytes))
+	data, err := readBody(w, r)
 	switch {
 	case err == nil:
 		_ = http.NewResponseController(w).SetReadDeadline(time.Time{}) // the ResponseRecorders of tests return an error
@@ -100,6 +100,20 @@ func body(w http.ResponseWriter, r *http.Request) (string, error) {
 		err = &endpoint.Invalid{Reason: "Failed on " + r.Method}
 	}
 	return string(data), err
+}
+
+// smallBodyBytes is the size of the first buffer of io.ReadAll.
+const smallBodyBytes = 512
+
+// readBody reads at most maxBodyBytes. A small body gets a buffer of its own size, which saves a quarter of the memory
+// that a small PUT allocates in its HTTP server.
+func readBody(w http.ResponseWriter, r *http.Request) ([]byte, error) {
+	if r.ContentLength <= 0 || r.ContentLength > smallBodyBytes {
+		return io.ReadAll(http.MaxBytesReader(w, r.Body, maxBodyBytes))
+	}
+	data := make([]byte, r.ContentLength)
+	_, err := io.ReadFull(r.Body, data)
+	return data, err
 }
 
 // refuse answers with the status and the text of an error, and with what the client can do.

@@ -8,9 +8,11 @@ import (
 	"log"
 	"net"
 	"net/http"
+	"net/http/httptest"
 	"strings"
 	"sync/atomic"
 	"testing"
+	"testing/iotest"
 	"testing/synctest"
 	"time"
 
@@ -193,4 +195,18 @@ func TestAStreamEndsWhenItsClientDisconnects(t *testing.T) {
 			t.Error("the stream continues after its client has disconnected")
 		}
 	})
+}
+
+func TestABodyIsTheSameWithAndWithoutItsLength(t *testing.T) {
+	t.Parallel()
+	for _, size := range []int{0, 1, smallBodyBytes, smallBodyBytes + 1} {
+		want := strings.Repeat("v", size)
+		for _, length := range []int{size, -1} {
+			r := httptest.NewRequest("PUT", "/x", iotest.OneByteReader(strings.NewReader(want)))
+			r.ContentLength = int64(length)
+			if got, err := body(httptest.NewRecorder(), r); got != want || err != nil {
+				t.Errorf("%d bytes with the length %d: got %d bytes and the error %v", size, length, len(got), err)
+			}
+		}
+	}
 }
