@@ -186,7 +186,8 @@ func (d *Driver) receive(m *raftpb.Message) error {
 func (d *Driver) onWire(m *view.Message) int {
 	key := keyOf(m)
 	return slices.IndexFunc(d.sim.Net.InFlight(), func(f view.InFlight) bool {
-		return f.Due == view.OnWire && f.From == m.From && f.To == m.To && f.Type == m.Type && keyOf(f.Message) == key
+		isOnLink := f.Due == view.OnWire && f.From == m.From && f.To == m.To
+		return isOnLink && f.Type == m.Type && keyOf(f.Message) == key
 	})
 }
 

@@ -73,6 +73,14 @@ func TestALateHandInIsCalledLate(t *testing.T) {
 		c := beginSavedClass(t, nil)
 		c.hall.SetHomework([]*walkthrough.Lesson{week5(t)})
 		c.hall.Start.Due = &due
+		ben := c.join("ben")
+		ben.Enter("walk week5")
+		ben.Press("1", " ")
+		ben.openStep(1)
+		ben.Press("I") // a file with only this hint is no work
+		ben.Enter("hand-in Ben")
+		ben.Lacks("late files")
+		ben.Enter("campaign 3; settle")
 		anna := c.join("anna")
 		anna.Enter("hand-in Anna", "walk week5")
 		anna.Press("1", " ")

@@ -101,29 +101,13 @@ func (l *liveMode) Tell(m *Model, _ int) {
 	showCaption(m, c, keys)
 }
 
-const (
-	// floodStepsPerSecond is over twice the rate of nine idle nodes. Above it, a frame shows under 1 % of the steps.
-	floodStepsPerSecond = 2_000
-	// floodFrame is the time between two frames above that rate. At the usual one, drawing would take a tenth of the
-	// processor time of a busy cluster. A key still draws its frame at once.
-	floodFrame = 4 * player.Frame
-)
-
-// nextPoll returns the time until the next poll, if the cluster has made a number of steps while the last one waited.
-func nextPoll(steps int, waited time.Duration) time.Duration {
-	if float64(steps) > floodStepsPerSecond*waited.Seconds() {
-		return floodFrame
-	}
-	return player.Frame
-}
-
 // poll reads the state of the live cluster after a wait, and then again for each frame.
 func (l *liveMode) poll(m *Model, wait time.Duration) {
 	m.Async(tea.Tick(wait, func(time.Time) tea.Msg {
 		command := m.Engine.Last()
 		now := m.Engine.Snapshot()
 		return Timer(func() {
-			l.poll(m, nextPoll(now.Steps-m.Viewer.Len(), wait))
+			l.poll(m, player.NextPoll(now.Steps-m.Viewer.Len(), wait))
 			if m.Engine.Last() == command { // else a command has ended meanwhile, and the state is stale
 				l.polled(m, now)
 			}

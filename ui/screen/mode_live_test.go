@@ -245,22 +245,3 @@ func TestAPollDoesNotUndoACommandThatRanAfterIt(t *testing.T) {
 		t.Errorf("step %d is shown, want step 3", m.Viewer.At())
 	}
 }
-
-func TestOnlyAFloodOfStepsSlowsTheFrames(t *testing.T) {
-	t.Parallel()
-	for _, c := range []struct {
-		name         string
-		steps        int
-		waited, want time.Duration
-	}{
-		{"no step", 0, player.Frame, player.Frame},
-		{"a tick of nine nodes", 90, player.Frame, player.Frame},
-		{"a flood begins", 500, player.Frame, floodFrame},
-		{"it goes on", 2_000, floodFrame, floodFrame},
-		{"three ticks of nine nodes follow it", 270, floodFrame, player.Frame},
-	} {
-		if got := nextPoll(c.steps, c.waited); got != c.want {
-			t.Errorf("%s: the next poll is after %v, want %v", c.name, got, c.want)
-		}
-	}
-}
