@@ -109,13 +109,3 @@ func (q *Question) RightChoice(v *view.View) (int, error) {
 	}
 	return 0, say.Errorf("no option is right; exactly one must be right")
 }
-
-// Answer returns the index of the right option, which is the one whose condition holds in v. Of several right options, it
-// returns the first. It returns the errors of RightChoice.
-func (q *Question) Answer(v *view.View) (int, error) {
-	right, err := q.RightChoice(v)
-	if err != nil {
-		return 0, err
-	}
-	return q.OptionsOf(right)[0], nil
-}

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"raftviz/cluster/say"
 )
 
 const severalQuestion = "## A\n```question ordered several\nWho is a follower?\n- n1 :: node(1).role == 'follower'\n  It has won.\n" +
@@ -16,11 +18,7 @@ func TestTheClusterDecidesEachBox(t *testing.T) {
 	if got := l.Steps[0].Question.OptionsOf(right[0]); err != nil || !slices.Equal(got, []int{1, 2}) {
 		t.Fatalf("the options %v are right: %v", got, err)
 	}
-	first, _ := l.Answers(context.Background())
-	if first[0] != 1 {
-		t.Errorf("Answers has %d, which is not the index of the first right option", first[0])
-	}
-	handout := l.Handout(first, func(int) string { return "a.svg" })
+	handout := l.HandoutIn(say.Printer{}, right, func(int) string { return "a.svg" })
 	for _, want := range []string{"**→** 2. n2", "**→** 3. n3", "**✗** 1. It has won.", "**✓** 2. It has voted."} {
 		if !strings.Contains(handout, want) {
 			t.Errorf("the handout lacks %q:\n%s", want, handout)

@@ -33,24 +33,20 @@ func OpenDir(dir string) (*Course, error) {
 	if err != nil {
 		return &Course{}, err
 	}
-	var names []string
-	for _, e := range entries {
-		if name := e.Name(); !e.IsDir() && filepath.Ext(name) == ".md" && !strings.HasPrefix(name, ".") {
-			names = append(names, filepath.Join(dir, name))
-		}
-	}
-	if len(names) == 0 {
-		return &Course{}, say.Errorf("%s: the folder has no lesson; a lesson is a file that ends in .md", dir)
-	}
 	c := &Course{}
 	var wrong []error
-	for _, file := range names {
-		l, err := Open(file, nil)
-		if err != nil {
-			wrong = append(wrong, err)
+	for _, e := range entries {
+		if name := e.Name(); e.IsDir() || filepath.Ext(name) != ".md" || strings.HasPrefix(name, ".") {
 			continue
 		}
-		c.Lessons = append(c.Lessons, l)
+		if l, err := Open(filepath.Join(dir, e.Name()), nil); err != nil {
+			wrong = append(wrong, err)
+		} else {
+			c.Lessons = append(c.Lessons, l)
+		}
+	}
+	if c.Lessons == nil && wrong == nil {
+		return c, say.Errorf("%s: the folder has no lesson; a lesson is a file that ends in .md", dir)
 	}
 	return c, errors.Join(wrong...)
 }
@@ -117,12 +113,13 @@ func Find(language, name string, p *Progress) (*Course, *Lesson, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	for _, l := range c.Lessons {
-		if !p.Of(l).Finished {
-			return c, l, nil
-		}
-	}
-	return c, c.Lessons[0], nil
+	return c, p.firstUnfinished(c.Lessons), nil
+}
+
+// firstUnfinished returns the first lesson that is not finished, or the first one if all are. p can be nil.
+func (p *Progress) firstUnfinished(lessons []*Lesson) *Lesson {
+	at := slices.IndexFunc(lessons, func(l *Lesson) bool { return p == nil || !p.Of(l).Finished })
+	return lessons[max(at, 0)]
 }
 
 // FindOwn is Find for the program's own course. It never reads files.

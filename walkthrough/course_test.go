@@ -55,7 +55,7 @@ func TestRightAnswersAreEquallyOftenInEachPlace(t *testing.T) {
 	found, questions := map[place]int{}, map[int]int{}
 	keys, all := map[int]int{}, 0
 	for _, l := range ownCourse("en", readOwn).All() { // Own's lessons must not be shuffled
-		right, err := l.Answers(context.Background())
+		right, err := l.RightChoices(context.Background())
 		if err != nil {
 			t.Fatal(err)
 		}

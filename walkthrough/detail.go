@@ -36,7 +36,7 @@ func detailOf(value string) (Detail, error) {
 		"outline": withOutline, "boxes": withBoxes,
 	}[value]
 	if !ok {
-		return 0, say.Errorf("show is %q; allowed are nodes, messages, logs, ticks, numbers, progress, table, loop, fields, exact, struct, parts, boxes and outline", excerpt(value))
+		return 0, say.Errorf("show is %q; allowed are nodes, messages, logs, ticks, numbers, progress, table, loop, fields, exact, struct, parts, boxes and outline", say.Excerpt(value))
 	}
 	return d, nil
 }

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 )
 
@@ -16,17 +15,6 @@ const (
 	shown
 	folded
 )
-
-// foldingOf returns the folding for the value of the option "commands".
-func foldingOf(value string) (folding, error) {
-	switch value {
-	case "show":
-		return shown, nil
-	case "fold":
-		return folded, nil
-	}
-	return unsaid, say.Errorf("commands=%s is unknown; allowed are commands=show and commands=fold", excerpt(value))
-}
 
 // ShowsCommands reports whether the screen lists the commands of the step. Otherwise it folds them. Unless the author has
 // chosen, it lists them if the step is about them: it asks a question, has no text before them, or names one of them there.

@@ -71,7 +71,7 @@ func (p *parser) front(matter string) {
 	if f.Lang == "" {
 		p.wrong(lineOf(matter, "lang"), say.Errorf("lang is missing; allowed are en and zh"))
 	} else if l.Language != "en" && l.Language != "zh" {
-		p.wrong(lineOf(matter, "lang"), say.Errorf("lang is %q; allowed are en and zh", excerpt(f.Lang)))
+		p.wrong(lineOf(matter, "lang"), say.Errorf("lang is %q; allowed are en and zh", say.Excerpt(f.Lang)))
 	}
 	at := lineOf(matter, "cluster")
 	c, err := p.lines.Parse(strings.TrimSpace("cluster " + f.Cluster))
@@ -92,7 +92,7 @@ func (p *parser) tomlError(matter string, err error) {
 	case hasUnknown:
 		for _, e := range unknown.Errors {
 			row, _ := e.Position()
-			p.wrong(row, say.Errorf("unknown setting %s; allowed are title, lang, minutes, cluster, needs, withhold", excerpt(strings.Join(e.Key(), "."))))
+			p.wrong(row, say.Errorf("unknown setting %s; allowed are title, lang, minutes, cluster, needs, withhold", say.Excerpt(strings.Join(e.Key(), "."))))
 		}
 	case hasPlace:
 		row, _ := at.Position()

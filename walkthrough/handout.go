@@ -1,28 +1,17 @@
 package walkthrough
 
 import (
-	"context"
 	"fmt"
-	"slices"
 	"strings"
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 )
 
-// Handout returns the lesson as Markdown with pictures and answers, for readers without the
-// program. right has an element for each step: the index of the right option, or any number if the step has no
-// question. picture returns the file name of the picture for a step, where 0 is the first step. If a question has several
-// marks, Handout runs the lesson to find them.
-func (l *Lesson) Handout(right []int, picture func(step int) string) string {
-	return l.HandoutIn(say.Printer{}, right, picture)
-}
-
-// HandoutIn is Handout with a language for the sentences that the lesson itself does not have.
+// HandoutIn returns the lesson as Markdown with pictures and answers, for readers without the program. in is the language of
+// the sentences that the lesson itself does not have. right is as the result of RightChoices. picture returns the file name
+// of the picture for a step, where 0 is the first step.
 func (l *Lesson) HandoutIn(in say.Printer, right []int, picture func(step int) string) string {
-	if slices.ContainsFunc(l.Steps, func(s Step) bool { return s.Question != nil && s.Question.Several }) {
-		right, _ = l.RightChoices(context.Background()) // Check reports the error
-	}
 	var b strings.Builder
 	fmt.Fprintf(&b, "# %s\n", escapeTitle(l.Title))
 	for i := range l.Steps {

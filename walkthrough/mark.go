@@ -57,7 +57,7 @@ func parseMark(address string) (m Mark, err error) {
 		m.Number, _ = strconv.ParseUint(m.Name, 10, 64)
 	}
 	if !known || m.Name == "" || numbered && m.Number == 0 {
-		return Mark{}, say.Errorf("%q is not a mark; after raft: come node/N, progress/N, configuration/N, snapshot/N, entry/INDEX, request/N, record/N, message/TYPE, field/NAME, stage/NAME, key/KEY, get/KEY or name/NAME", excerpt(address))
+		return Mark{}, say.Errorf("%q is not a mark; after raft: come node/N, progress/N, configuration/N, snapshot/N, entry/INDEX, request/N, record/N, message/TYPE, field/NAME, stage/NAME, key/KEY, get/KEY or name/NAME", say.Excerpt(address))
 	}
 	return m, m.checkFilters()
 }

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"raftviz/cluster/say"
 )
 
 func TestAStepHasTheMarksOfItsVisibleText(t *testing.T) {
@@ -12,7 +14,7 @@ func TestAStepHasTheMarksOfItsVisibleText(t *testing.T) {
 	if got, want := fmt.Sprint(s.Marks(false), s.Marks(true)), "[raft:node/1] [raft:entry/4 raft:stage/send]"; got != want {
 		t.Errorf("the marks are %s, want %s", got, want)
 	}
-	if got := l.Handout([]int{-1}, func(int) string { return "a.svg" }); !strings.Contains(got, "\nn1 **leads** now.\n") {
+	if got := l.HandoutIn(say.Printer{}, []int{-1}, func(int) string { return "a.svg" }); !strings.Contains(got, "\nn1 **leads** now.\n") {
 		t.Errorf("the handout does not have only the words:\n%s", got)
 	}
 }

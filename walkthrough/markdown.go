@@ -211,7 +211,7 @@ func paragraph(source string) ([]Span, error) {
 	}
 	first := d.root.FirstChild()
 	if first == nil || first.NextSibling() != nil || first.Kind() != ast.KindParagraph {
-		return nil, say.Errorf("%q is not one paragraph", excerpt(source))
+		return nil, say.Errorf("%q is not one paragraph", say.Excerpt(source))
 	}
 	spans, err := d.spans(first, Plain)
 	if slices.ContainsFunc(spans, func(s Span) bool { return s.Mark != Mark{} }) {

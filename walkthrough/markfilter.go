@@ -29,7 +29,7 @@ func (m Mark) checkFilters() error {
 	}
 	for filter := range strings.SplitSeq(m.filters, "&") {
 		if !markFilters[m.Kind].MatchString(filter) {
-			return say.Errorf("unexpected %q in a mark; an entry can have node=N and term=N, and a message from=N, to=N, term=N and is=flying|arrived|lost|refused|accepted", excerpt(filter))
+			return say.Errorf("unexpected %q in a mark; an entry can have node=N and term=N, and a message from=N, to=N, term=N and is=flying|arrived|lost|refused|accepted", say.Excerpt(filter))
 		}
 	}
 	return nil

@@ -110,12 +110,6 @@ func (p *parser) wrong(line int, err error) {
 	}
 }
 
-// excerpt returns as much of a wrong text as an error repeats, so that the reader still finds the reason after it.
-func excerpt(text string) string {
-	const columns = 60
-	return say.English(say.Cut(text, columns))
-}
-
 // warn adds a warning about a line of the file.
 func (p *parser) warn(line int, why error) {
 	p.lesson.Warnings = append(p.lesson.Warnings, &script.Error{Name: p.lesson.File, Line: line, Err: why})
@@ -338,21 +332,23 @@ func (p *parser) refuse(c command.Command) error {
 var Views = []string{"cluster", "ready", "logs", "space-time", "progress", "kv", "disk", "events", "inside", "ring"}
 
 // set reads one option of the step's commands.
-func (s *Step) set(option string) (err error) {
-	if option == "output=hide" {
+func (s *Step) set(option string) error {
+	switch option {
+	case "output=hide":
 		s.HidesOutput = true
-		return nil
-	}
-	if option == "controls=show" {
+	case "controls=show":
 		s.ShowsControls = true
-		return nil
-	}
-	value, ok := strings.CutPrefix(option, "commands=")
-	if !ok {
+	case "commands=show":
+		s.folding = shown
+	case "commands=fold":
+		s.folding = folded
+	default:
+		if value, ok := strings.CutPrefix(option, "commands="); ok {
+			return say.Errorf("commands=%s is unknown; allowed are commands=show and commands=fold", say.Excerpt(value))
+		}
 		return s.Looks.set(option)
 	}
-	s.folding, err = foldingOf(value)
-	return err
+	return nil
 }
 
 // set reads one option, such as "view=logs".
@@ -361,13 +357,13 @@ func (l *Look) set(option string) (err error) {
 	switch {
 	case key == "view":
 		if !slices.Contains(Views, value) {
-			return say.Errorf("unknown view %q; views are %s", excerpt(value), strings.Join(Views, ", "))
+			return say.Errorf("unknown view %q; views are %s", say.Excerpt(value), strings.Join(Views, ", "))
 		}
 		l.View = value
 	case key == "node":
 		n, err := strconv.Atoi(strings.TrimPrefix(value, "n"))
 		if err != nil || n < 1 || n > view.MaxNodes {
-			return say.Errorf("node %q is out of range; nodes are 1-%d", excerpt(value), view.MaxNodes)
+			return say.Errorf("node %q is out of range; nodes are 1-%d", say.Excerpt(value), view.MaxNodes)
 		}
 		l.Node = n
 	case key == "zoom" && value == "":
@@ -375,7 +371,7 @@ func (l *Look) set(option string) (err error) {
 	case key == "show":
 		l.Detail, err = detailOf(value)
 	default:
-		return say.Errorf("unexpected %q; allowed after \"raft\" and \"question\" are view=NAME, node=N, show=PART and zoom, after \"question\" also ordered, several, review=LESSON and review-step=N, and after \"raft\" also commands=show|fold, controls=show and output=hide", excerpt(option))
+		return say.Errorf("unexpected %q; allowed after \"raft\" and \"question\" are view=NAME, node=N, show=PART and zoom, after \"question\" also ordered, several, review=LESSON and review-step=N, and after \"raft\" also commands=show|fold, controls=show and output=hide", say.Excerpt(option))
 	}
 	return err
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 )
 
@@ -191,7 +192,7 @@ func FuzzParse(f *testing.F) {
 				t.Fatalf("step %d is in line %d, which the source does not have", i+1, n)
 			}
 		}
-		l.Handout(make([]int, len(l.Steps)), func(int) string { return "" })
+		l.HandoutIn(say.Printer{}, make([]int, len(l.Steps)), func(int) string { return "" })
 	})
 }
 

@@ -17,26 +17,11 @@ func isPractice(l *Lesson) bool { return l.own && strings.HasPrefix(l.Name, prac
 
 // findMeant returns the lessons that some words can mean. p can be nil.
 func (c *Course) findMeant(text string, p *Progress) []*Lesson {
-	if slices.Contains(practiceSynonyms, strings.ToLower(text)) {
-		if l := c.nextPractice(p); l != nil {
-			return []*Lesson{l}
-		}
+	practice := slices.DeleteFunc(slices.Clone(c.Lessons), func(l *Lesson) bool { return !isPractice(l) })
+	if len(practice) > 0 && slices.Contains(practiceSynonyms, strings.ToLower(text)) {
+		return []*Lesson{p.firstUnfinished(practice)}
 	}
 	return c.search(text)
-}
-
-// nextPractice returns the first unfinished practice lesson, or the first one if all are finished.
-func (c *Course) nextPractice(p *Progress) (first *Lesson) {
-	for _, l := range c.Lessons {
-		switch {
-		case !isPractice(l):
-		case p == nil || !p.Of(l).Finished:
-			return l
-		case first == nil:
-			first = l
-		}
-	}
-	return first
 }
 
 // preferTeaching leaves out the practice lessons, unless there are no others. Their titles repeat the words of other titles.

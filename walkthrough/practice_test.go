@@ -17,7 +17,7 @@ func listPracticeLessons(language string) []*Lesson {
 // A step's title names its input. So neither the title nor the options tell the answer.
 func TestEachInputHasTheSameOptionsAndEvenlySpreadAnswers(t *testing.T) {
 	for _, l := range listPracticeLessons("en") {
-		right, err := l.Answers(context.Background())
+		right, err := l.RightChoices(context.Background())
 		if err != nil {
 			t.Fatal(err)
 		}

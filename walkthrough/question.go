@@ -80,12 +80,7 @@ type Option struct {
 }
 
 // ID identifies the option in a Progress. It is its condition, or the text of a plain option.
-func (o Option) ID() string {
-	if o.Right == "" {
-		return plain(o.Text)
-	}
-	return o.Right
-}
+func (o Option) ID() string { return cmp.Or(o.Right, plain(o.Text)) }
 
 // holds reports whether the option is right in v.
 func (o Option) holds(v *view.View) (bool, error) {
@@ -184,10 +179,7 @@ func (s *Step) givesAway() error {
 	if s.Question == nil || !s.Question.hasConditions() {
 		return nil
 	}
-	seen := append(s.Acts(), plain(s.Question.Text))
-	for _, b := range s.Before {
-		seen = append(seen, b.String())
-	}
+	seen := slices.Concat(s.Acts(), []string{plain(s.Question.Text)}, say.Each(s.Before, Block.String))
 	parts := map[string]int{} // the number of options that have the part
 	for _, o := range s.Question.Options {
 		seen = append(seen, plain(o.Text))
@@ -208,10 +200,7 @@ func (s *Step) givesAway() error {
 
 // contains reports whether one of the texts contains the condition. The number of blanks does not matter.
 func contains(texts []string, condition string) bool {
-	words := strings.Fields(condition)
-	for i := range words {
-		words[i] = regexp.QuoteMeta(words[i])
-	}
+	words := say.Each(strings.Fields(condition), regexp.QuoteMeta)
 	pattern := regexp.MustCompile(`(^|\W)` + strings.Join(words, `\s*`) + `(\W|$)`)
 	return slices.ContainsFunc(texts, pattern.MatchString)
 }
@@ -289,7 +278,7 @@ func (p *parser) checkPlainOptions(q *Question, line int) {
 func (q *Question) checkIDs() error {
 	for i, o := range q.Options {
 		if q.Several && slices.ContainsFunc(q.Options[:i], func(other Option) bool { return other.ID() == o.ID() }) {
-			return say.Errorf("two options are the same: %s; give each its own condition", excerpt(o.ID()))
+			return say.Errorf("two options are the same: %s; give each its own condition", say.Excerpt(o.ID()))
 		}
 	}
 	return nil

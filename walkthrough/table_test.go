@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"raftviz/cluster/say"
 )
 
 func lessonWith(t *testing.T, text string) *Lesson {
@@ -18,7 +20,7 @@ func lessonWith(t *testing.T, text string) *Lesson {
 func TestATableKeepsItsCellsInTheHandout(t *testing.T) {
 	l := lessonWith(t, "Sizes:\nnodes | *quorum*\n:-: | --:\n`1 \\| 2` | **2**\n5\n")
 	const want = "Sizes:\n\n| nodes | *quorum* |\n|---|--:|\n| `1 \\| 2` | **2** |\n| 5 |  |\n"
-	if got := l.Handout([]int{-1}, func(int) string { return "a.svg" }); !strings.Contains(got, want) {
+	if got := l.HandoutIn(say.Printer{}, []int{-1}, func(int) string { return "a.svg" }); !strings.Contains(got, want) {
 		t.Errorf("the handout is\n%s\nwant it to have\n%s", got, want)
 	}
 	if got := plain(l.Steps[0].Before[1].Rows[1][0].Spans); got != "1 | 2" {

@@ -63,6 +63,12 @@ func Cut(value any, columns int) Sayer {
 	return Func(func(p Printer) string { return ansi.Truncate(p.Say(value), columns, "…") })
 }
 
+// Excerpt returns as much of a wrong text as an error repeats, so that the reader still finds the reason after it.
+func Excerpt(text string) string {
+	const columns = 60
+	return English(Cut(text, columns))
+}
+
 // Each returns the results of f for all items. The list is never nil.
 func Each[From, To any](items []From, f func(From) To) []To {
 	out := make([]To, len(items))

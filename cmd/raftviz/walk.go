@@ -182,7 +182,7 @@ func checkLessons(ctx context.Context, paths []string) error {
 			wrong, unreadable = append(wrong, err), err
 		}
 		for _, l := range ls {
-			right, err := l.Answers(ctx)
+			right, err := l.RightChoices(ctx)
 			var ofPictures []error
 			if err == nil {
 				ofPictures, err = pictures.Check(l)
@@ -248,7 +248,7 @@ func findReviewed(name, language string, together []*walkthrough.Lesson) *walkth
 }
 
 // explainedAsWrong returns a warning for each right option that has an explanation of why it is wrong. right is the result of
-// Lesson.Answers.
+// Lesson.RightChoices.
 func explainedAsWrong(l *walkthrough.Lesson, right []int) (warnings []error) {
 	for i, step := range l.Steps {
 		if q := step.Question; q != nil && !q.Several && len(q.Options[right[i]].WhyNot) > 0 {
