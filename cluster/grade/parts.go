@@ -12,36 +12,24 @@ import (
 // Parts returns a sentence for each of Checks, and then for each of Always. None has the source of a condition.
 func (t *Task) Parts() (parts []say.Sayer) {
 	for i, c := range t.Checks {
-		words := wordsAt(t.CheckWords, i)
-		if words == nil {
-			words = sentenceFor(c, i+1)
-		}
+		words := describePart(t.CheckWords, i, c, i+1)
 		if t.Limits.ordered() && len(t.Checks) > 1 {
 			words = say.New("(%d) %s", i+1, words)
 		}
 		parts = append(parts, words)
 	}
 	for i, c := range t.Always {
-		words := wordsAt(t.AlwaysWords, i)
-		if words == nil {
-			words = sentenceFor(c, len(parts)+1)
-		}
+		words := describePart(t.AlwaysWords, i, c, len(parts)+1)
 		parts = append(parts, say.New("at every step: %s", words))
 	}
 	return parts
 }
 
-// wordsAt returns nil if the author has written no words.
-func wordsAt(words []string, i int) say.Sayer {
-	if i >= len(words) || words[i] == "" {
-		return nil
-	}
-	return say.New("%s", words[i])
-}
-
-// sentenceFor returns a sentence for a check that has this number among the parts.
-func sentenceFor(c command.Command, number int) say.Sayer {
+// describePart returns the author's words at an index, or else a sentence for the check. number is its number among the parts.
+func describePart(ofAuthor []string, index int, c command.Command, number int) say.Sayer {
 	switch {
+	case index < len(ofAuthor) && ofAuthor[index] != "":
+		return say.New("%s", ofAuthor[index])
 	case c.Spec.Does(command.ExpectsViolation):
 		return say.New("the property %v is violated", c.Args["PROPERTY"])
 	case c.Spec.Does(command.ExpectsBreach):

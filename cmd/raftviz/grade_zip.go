@@ -88,7 +88,9 @@ func (c *collector) addZip(zip homework) error {
 	}
 	if err != nil {
 		zip.damage = say.Errorf("the ZIP cannot be unpacked: %s", a.nameOf(err.Error()))
-		zip.root = rootOfFile(zip, a)
+		if a.isGiven { // it counts as a file, and not as a folder
+			zip.root = filepath.Dir(zip.root)
+		}
 		c.files = append(c.files, zip)
 		return os.RemoveAll(a.folder)
 	}
@@ -99,14 +101,6 @@ func (c *collector) addZip(zip homework) error {
 	zip.skipped = "it has no file"
 	c.files = append(c.files, zip)
 	return nil
-}
-
-// rootOfFile returns the root of a ZIP that counts as a file, and not as a folder.
-func rootOfFile(zip homework, a *archive) string {
-	if a.isGiven {
-		return filepath.Dir(zip.root)
-	}
-	return zip.root
 }
 
 // unpack creates the folder of an archive, and fills it from the ZIP at path.

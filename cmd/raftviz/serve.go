@@ -149,14 +149,14 @@ func (s *serve) hold(ctx context.Context, server *sshserver.Server, lessons clas
 	}
 	ctx, stop := untilConfirmed(ctx, s.confirmEnd(server.Hall))
 	defer stop()
-	if lessons.first == nil {
-		return s.runUnattended(ctx, server)
+	if lessons.first != nil {
+		s.offerHomework(server.Hall, lessons.all())
 	}
-	return s.offerHomework(ctx, server, lessons)
+	return s.runUnattended(ctx, server, lessons.all())
 }
 
-// runUnattended serves without a presenter, until ctx ends.
-func (s *serve) runUnattended(ctx context.Context, server *sshserver.Server) error {
+// runUnattended serves without a presenter, until ctx ends. homework can be nil.
+func (s *serve) runUnattended(ctx context.Context, server *sshserver.Server, homework []*walkthrough.Lesson) error {
 	if warning := s.sharedNamesWarning(); warning != nil {
 		fmt.Fprintln(os.Stderr, s.Say(warning))
 	}
@@ -165,25 +165,19 @@ func (s *serve) runUnattended(ctx context.Context, server *sshserver.Server) err
 	var printing sync.WaitGroup
 	defer printing.Wait() // no warning may follow the last line
 	defer stop()
+	printing.Go(func() { warnOfTasks(ctx, server.Hall, homework) })
 	printing.Go(func() { s.printWarnings(ctx, server.Hall) })
 	s.offerPlaces(server.Hall)
 	return server.Serve(ctx)
 }
 
-// offerHomework serves a lesson, or the lessons of a folder, without a presenter.
-func (s *serve) offerHomework(ctx context.Context, server *sshserver.Server, of classLessons) error {
-	lessons := of.all()
-	server.Hall.SetHomework(lessons)
+// offerHomework lets students take a lesson, or the lessons of a folder, on their own.
+func (s *serve) offerHomework(hall *class.Hall, lessons []*walkthrough.Lesson) {
+	hall.SetHomework(lessons)
 	fmt.Println(s.F("nobody presents; students find this in :walk: %s", say.Printable((&walkthrough.Course{Lessons: lessons}).Names())))
 	if s.HandIn == "" {
 		fmt.Fprintln(os.Stderr, s.T("warning: no solution is collected; --hand-in DIR collects them"))
 	}
-	ctx, stop := context.WithCancel(ctx)
-	var checking sync.WaitGroup
-	defer checking.Wait()
-	defer stop()
-	checking.Go(func() { warnOfTasks(ctx, server.Hall, lessons) })
-	return s.runUnattended(ctx, server)
 }
 
 // printWarnings prints the problems of a server without a presenter, until ctx ends.
@@ -234,19 +228,14 @@ func ownAddress() string {
 // present presents a lesson in this terminal, and serves the students until the presenter quits.
 func (s *serve) present(ctx context.Context, server *sshserver.Server, of classLessons) error {
 	progress, _ := walkthrough.OpenProgress("") // a presentation does not change the speaker's own progress
-	course, lesson := of.course, of.first
 	presents := walkthrough.Present(lessons.PresentationFile())
 	ctx, stop := context.WithCancel(ctx)
-	offered := []*walkthrough.Lesson{lesson}
-	if course != nil {
-		offered = course.Lessons
-	}
 	var checking sync.WaitGroup
 	defer checking.Wait()
 	checking.Go(func() {
 		server.Hall.AwaitPresenter(ctx) // the screen clears its status row when it opens the lesson
-		warnOfTasks(ctx, server.Hall, offered)
-		if warning := s.sharedNamesWarning(); warning != nil && !hasWarning(server.Hall) {
+		warnOfTasks(ctx, server.Hall, of.all())
+		if warning := s.sharedNamesWarning(); warning != nil && !server.Hall.HasWarning() {
 			server.Hall.Warn(warning)
 		}
 	})
@@ -255,7 +244,7 @@ func (s *serve) present(ctx context.Context, server *sshserver.Server, of classL
 		server.Hall.AwaitPresenter(ctx)
 		served <- server.Serve(ctx)
 	}()
-	o := server.Hall.Present(lessons.Walk{Lesson: lesson, Course: course, Progress: progress, Presents: presents})
+	o := server.Hall.Present(lessons.Walk{Lesson: of.first, Course: of.course, Progress: progress, Presents: presents})
 	o.Appearance = s.Appearance
 	err := runScreen(ctx, o)
 	stop()
@@ -266,18 +255,9 @@ func (s *serve) present(ctx context.Context, server *sshserver.Server, of classL
 // has no part of the task. The hall has one warning, and a problem of the keys or of the hand-ins is more urgent.
 func warnOfTasks(ctx context.Context, hall *class.Hall, lessons []*walkthrough.Lesson) {
 	for _, l := range lessons {
-		if len(l.CheckTasks(ctx)) > 0 && !hasWarning(hall) {
+		if len(l.CheckTasks(ctx)) > 0 && !hall.HasWarning() {
 			hall.Warn(say.New(`a task is wrong; run "raftviz walk check %s"`, say.Printable(l.File)))
 			return
 		}
 	}
-}
-
-func hasWarning(hall *class.Hall) bool {
-	ended, end := context.WithCancel(context.Background())
-	end() // so Warnings has only the current one
-	for range hall.Warnings(ended) {
-		return true
-	}
-	return false
 }

@@ -117,7 +117,7 @@ func TestOnlyAWrongTaskGivesAWarning(t *testing.T) {
 	stopAt(t, err)
 	hall := class.NewHall(1)
 	warnOfTasks(t.Context(), hall, []*walkthrough.Lesson{lesson})
-	if hasWarning(hall) {
+	if hall.HasWarning() {
 		t.Error("a correct lesson has a warning")
 	}
 }

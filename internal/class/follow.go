@@ -121,10 +121,7 @@ func (f *follows) Start(m *screen.Model, _ []string) {
 func (f *follows) await(m *screen.Model, atLeast time.Duration) {
 	seen := f.seen
 	m.Async(func() tea.Msg {
-		select { // a message would draw the screen once more
-		case <-time.After(atLeast):
-		case <-f.ctx.Done():
-		}
+		sleep(f.ctx, atLeast) // a message would draw the screen once more
 		next, ok := f.stage.next(f.ctx, seen)
 		if ok && next == nil { // the student has lost their clusters, and the screen keeps the last one
 			next, ok = f.stage.next(f.ctx, nil)

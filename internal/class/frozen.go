@@ -13,14 +13,7 @@ const frozenTime = 5 * time.Second
 // hangUpIfFrozen ends a connection whose terminal reads nothing, because that blocks all updates. It watches until ctx ends.
 // It times the writes and not the updates, which can wait long for a step on a busy server.
 func (g *guest) hangUpIfFrozen(ctx context.Context) {
-	ticker := time.NewTicker(frozenTime / 10)
-	defer ticker.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-ticker.C:
-		}
+	for sleep(ctx, frozenTime/10) {
 		if l := g.line.Load(); l != nil && l.isFrozen() {
 			l.cut()
 		}

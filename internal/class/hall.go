@@ -136,6 +136,9 @@ func (h *Hall) AwaitPresenter(ctx context.Context) { h.stage.next(ctx, nil) }
 // Warn tells the teacher about a problem of the server. nil says that it is solved.
 func (h *Hall) Warn(problem *say.Text) { h.warning.set(problem) }
 
+// HasWarning reports whether the server has a problem that is not solved.
+func (h *Hall) HasWarning() bool { return h.warning.get() != nil }
+
 // Warnings returns the current problem and each later one, until ctx ends. It also says when a problem is solved.
 func (h *Hall) Warnings(ctx context.Context) iter.Seq[*say.Text] {
 	return func(yield func(*say.Text) bool) {
@@ -214,9 +217,16 @@ const voteInterval = 100 * time.Millisecond
 func (h *Hall) showVotes(ctx context.Context, send func(tea.Msg)) {
 	for seen, ok := h.changes.next(ctx, 0); ok; seen, ok = h.changes.next(ctx, seen) {
 		send(func() {})
-		select {
-		case <-time.After(voteInterval):
-		case <-ctx.Done():
-		}
+		sleep(ctx, voteInterval)
+	}
+}
+
+// sleep waits for a time. It returns false as soon as ctx ends.
+func sleep(ctx context.Context, d time.Duration) bool {
+	select {
+	case <-time.After(d):
+		return true
+	case <-ctx.Done():
+		return false
 	}
 }

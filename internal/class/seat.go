@@ -28,15 +28,14 @@ type Terminal struct {
 	Screen io.Writer
 	// Width and Height are its size in cells.
 	Width, Height int
-	// Colours are the colours that it has. Light is set if its background is light. The terminal's own reply replaces that.
+	// Colours are the colours that it has.
 	Colours termenv.Profile
-	Light   bool
 	// Name is its value of TERM, "" if that is unknown.
 	Name string
 }
 
 func (t Terminal) display() display.Display {
-	return display.Display{Name: t.Name, Colours: t.Colours, Light: t.Light}
+	return display.Display{Name: t.Name, Colours: t.Colours}
 }
 
 // Seat has the screens of one guest. They stay when the connection breaks, and the guest can come back.

@@ -57,21 +57,18 @@ func halfOf[T any](values []T, holds func(T) bool) bool {
 }
 
 // nameUses has the folders in which each folded name of a folder or a file stands, among those that can be a person's.
-type nameUses map[string]map[string]bool
+type nameUses sets[string, string]
 
 func usesOf(files []File) nameUses {
-	uses := nameUses{}
+	uses := sets[string, string]{}
 	for _, f := range files {
 		_, stem := f.split()
 		names := say.Each(append(f.candidates(), stem), folded)
 		for i := 1; i < len(names); i++ {
-			if uses[names[i]] == nil {
-				uses[names[i]] = map[string]bool{}
-			}
-			uses[names[i]][strings.Join(names[:i], "/")] = true
+			uses.add(names[i], strings.Join(names[:i], "/"))
 		}
 	}
-	return uses
+	return nameUses(uses)
 }
 
 func (u nameUses) isShared(name string) bool { return len(u[folded(name)]) > 1 }

@@ -13,11 +13,13 @@ type mention struct {
 	start, end int
 }
 
-// matcher returns the names that some words fit.
-type matcher func(spelling) []string
-
 // namesIn returns the names of the roster that stand in a text as whole words.
-func (r roster) namesIn(text string) []string { return namesOf(mentionsIn(text, r.fitting)) }
+func (r roster) namesIn(text string) (names []string) {
+	for _, m := range mentionsIn(text, r.fitting) {
+		names = append(names, m.names...)
+	}
+	return distinct(names)
+}
 
 // ownerOf returns the only student of the roster after whom a folder is named, "" for none.
 func (r roster) ownerOf(folder string) string {
@@ -27,38 +29,31 @@ func (r roster) ownerOf(folder string) string {
 	if isContent(folder) || group.MatchString(folder) {
 		return ""
 	}
-	if names := namesOf(mentionsAmongFacts(folder, r.fitting)); len(names) == 1 {
+	if names := distinct(r.namesAmongFacts(folder)); len(names) == 1 {
 		return names[0]
 	}
 	return ""
 }
 
-func namesOf(mentions []mention) (names []string) {
-	for _, m := range mentions {
-		names = append(names, m.names...)
-	}
-	return distinct(names)
-}
-
-// mentionsAmongFacts finds the names in a text that can also have IDs and dates. A full name must fit as a whole, because
+// namesAmongFacts finds the names in a text that can also have IDs and dates. A full name must fit as a whole, because
 // "Anna Li Wang" is not "Anna Li".
-func mentionsAmongFacts(text string, fitting matcher) (all []mention) {
-	if names := fitting(spellingOf(text)); len(names) > 0 {
-		return []mention{{names: names}}
+func (r roster) namesAmongFacts(text string) (all []string) {
+	if names := r.fitting(spellingOf(text)); len(names) > 0 {
+		return names
 	}
 	for _, field := range fieldsOf(text) {
-		if !isFullName(field) {
-			all = append(all, mentionsIn(field, fitting)...)
-		} else if names := fitting(spellingOf(field)); len(names) > 0 {
-			all = append(all, mention{names: names})
+		if isFullName(field) {
+			all = append(all, r.fitting(spellingOf(field))...)
+		} else {
+			all = append(all, r.namesIn(field)...)
 		}
 	}
 	return all
 }
 
 // mentionsIn finds the names that stand in a text as whole words. A name does not count where it is a part of a longer
-// one: "anna-li-week5" has "Anna Li", and not "Li".
-func mentionsIn(text string, fitting matcher) []mention {
+// one: "anna-li-week5" has "Anna Li", and not "Li". fitting returns the names that some words fit.
+func mentionsIn(text string, fitting func(spelling) []string) []mention {
 	var all []mention
 	words := spellingOf(text)
 	for start := range words {

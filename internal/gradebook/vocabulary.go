@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"sync"
+
+	"raftviz/cluster/say"
 )
 
 // This file says what the name of a folder or a file looks like. Marks depend on these rules, so they are frozen. A layout
@@ -94,13 +96,7 @@ func isFullName(text string) bool {
 }
 
 // fieldsOf splits "1200-88123 - Anna Li - Mar 21" into the name and what stands around it.
-func fieldsOf(text string) []string {
-	var fields []string
-	for _, field := range fieldEnd.Split(text, -1) {
-		fields = append(fields, strings.TrimSpace(field))
-	}
-	return fields
-}
+func fieldsOf(text string) []string { return say.Each(fieldEnd.Split(text, -1), strings.TrimSpace) }
 
 // looksLikePerson reports whether the name of a folder or a file is written like that of a person.
 func looksLikePerson(name string) bool {

@@ -152,7 +152,8 @@ func (s *Student) resumePlace(saved Saved) {
 	before := s.place
 	s.place = cmp.Or(saved.Place, rand.Text())
 	s.rename(cmp.Or(saved.Name, s.name))
-	f.forgetPlace(s)
+	hadThisPlace := func(other *Student) bool { return other != s && other.place == s.place }
+	f.students = slices.DeleteFunc(f.students, hadThisPlace)
 	for _, own := range f.files {
 		if before != "" && own.place == before {
 			s.markAgain(own.Name())
@@ -173,9 +174,4 @@ func (s *Student) markAgain(name string) {
 	if text, err := s.folder.read(name); err == nil {
 		_ = s.folder.replace(name, text) // the teacher is warned, and the file still counts
 	}
-}
-
-// forgetPlace removes the student who had the same place before it ended.
-func (f *Folder) forgetPlace(now *Student) {
-	f.students = slices.DeleteFunc(f.students, func(s *Student) bool { return s != now && s.place == now.place })
 }
