@@ -8,13 +8,7 @@ import (
 	"raftviz/cluster/view"
 )
 
-// handlerPanics has the panics from which net/http has recovered. The process goes on, so only its output shows them.
-type handlerPanics struct {
-	// found has the first panic with each text. The last undated ones have no step yet.
-	found   []handlerPanic
-	undated int
-}
-
+// handlerPanic is a panic from which net/http has recovered. The process goes on, so only its output shows it.
 type handlerPanic struct {
 	node view.NodeID
 	step int
@@ -22,30 +16,23 @@ type handlerPanic struct {
 	text, place string
 }
 
-// read looks for a panic in a line of a process's output, as the host has shortened it.
-func (h *handlerPanics) read(id view.NodeID, line string) {
+// readPanic looks for a panic in a line of a process's output, as the host has shortened it.
+func (c *Cluster) readPanic(id view.NodeID, line string) {
 	if _, text, isPanic := strings.Cut(line, "http: panic: "); isPanic {
-		if !slices.ContainsFunc(h.found, func(known handlerPanic) bool { return known.text == text }) {
-			h.found = append(h.found, handlerPanic{node: id, text: text})
-			h.undated++
+		if !slices.ContainsFunc(c.panics, func(known handlerPanic) bool { return known.text == text }) {
+			c.panics = append(c.panics, handlerPanic{node: id, step: c.step, text: text})
 		}
 	}
-	if place, isFrame := strings.CutPrefix(line, "  at "); isFrame && h.undated > 0 {
-		if last := &h.found[len(h.found)-1]; last.place == "" {
+	if place, isFrame := strings.CutPrefix(line, "  at "); isFrame && len(c.panics) > 0 {
+		if last := &c.panics[len(c.panics)-1]; last.step == c.step && last.place == "" {
 			last.place = place
 		}
 	}
 }
 
-func (h *handlerPanics) endStep(step int) {
-	for ; h.undated > 0; h.undated-- {
-		h.found[len(h.found)-h.undated].step = step
-	}
-}
-
 // HandlerPanics returns a sentence for each different panic in an HTTP handler up to a step.
 func (c *Cluster) HandlerPanics(at int) (all []*say.Text) {
-	for _, p := range c.panics.found[:len(c.panics.found)-c.panics.undated] {
+	for _, p := range c.panics {
 		if p.step > at {
 			break
 		}

@@ -31,8 +31,6 @@ type Source struct {
 	ShownNames map[string]string
 	// WaitNamed and ReadNamed are the lines that name WaitParameter and ReadParameter, nil for none.
 	WaitNamed, ReadNamed *view.Source
-	// KnowsWait and KnowsRead are set if these lines exist. Only other programs read them.
-	KnowsWait, KnowsRead bool
 	// ReadsClock is set if the files use time.Now, time.Since or time.Until.
 	ReadsClock bool
 	// Lines is nil unless the program records its lines. NoLines says why it does not, if it was meant to.

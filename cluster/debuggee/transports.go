@@ -13,9 +13,8 @@ import (
 type transports struct {
 	// setups has the setup of each node's last process.
 	setups map[view.NodeID]wire.Transport
-	// gaps are in the order of their steps. The last undated ones have none yet.
-	gaps    []gap
-	undated int
+	// gaps are in the order of their steps.
+	gaps []gap
 }
 
 // gap is a mistake in the transports of two nodes that has lost a message.
@@ -56,12 +55,12 @@ func (t *transports) mismatch(a, b view.NodeID) *gap {
 }
 
 // Refusal returns why the transports of its sender and its receiver lose a message, nil if they do not.
-func (t *transports) Refusal(m *view.Message) *say.Text {
-	g := t.mismatch(m.From, m.To)
+func (c *Cluster) Refusal(m *view.Message) *say.Text {
+	g := c.mismatch(m.From, m.To)
 	if g == nil {
 		return nil
 	}
-	t.note(*g)
+	c.noteGap(*g)
 	return g.why
 }
 
@@ -75,7 +74,7 @@ func (p *Process) Unsent(s *wire.Sent) *say.Text {
 		return nil
 	}
 	why := say.New("the transport of %v has no peer %v", p.id, to)
-	p.note(gap{cause: lacksPeer, nodes: [2]view.NodeID{p.id, to}, why: why})
+	p.noteGap(gap{cause: lacksPeer, nodes: [2]view.NodeID{p.id, to}, why: why})
 	return why
 }
 
@@ -84,23 +83,17 @@ func SayPaused(id, peer view.NodeID) *say.Text {
 	return say.New("the transport of %v has paused its peer %v", id, peer)
 }
 
-func (t *transports) note(g gap) {
-	if !slices.ContainsFunc(t.gaps, func(known gap) bool { return known.cause == g.cause && known.nodes == g.nodes }) {
-		t.gaps = append(t.gaps, g)
-		t.undated++
-	}
-}
-
-func (t *transports) endStep(step int) {
-	for ; t.undated > 0; t.undated-- {
-		t.gaps[len(t.gaps)-t.undated].step = step
+func (c *Cluster) noteGap(g gap) {
+	if !slices.ContainsFunc(c.gaps, func(known gap) bool { return known.cause == g.cause && known.nodes == g.nodes }) {
+		g.step = c.step
+		c.gaps = append(c.gaps, g)
 	}
 }
 
 // Gaps returns a sentence for each mistake that has lost messages between two members up to a step. A correct program also
 // drops the messages to a node that it has removed.
 func (t *transports) Gaps(at int, isMember func(view.NodeID) bool) (all []*say.Text) {
-	for _, g := range t.gaps[:len(t.gaps)-t.undated] {
+	for _, g := range t.gaps {
 		if g.step <= at && isMember(g.nodes[0]) && isMember(g.nodes[1]) {
 			all = append(all, say.New("%s; step %d has the first lost message", g.why, g.step))
 		}

@@ -16,7 +16,7 @@ func TestLoadKeepsTheRunUpToABlockedStatementAndShowsItsStack(t *testing.T) {
 	labtest.OnlyLong(t)
 	t.Parallel()
 	source := edited(t, onPut("lockTwice()")...) + "\nfunc lockTwice() { var m sync.Mutex; m.Lock(); m.Lock() }\n"
-	p, file := must(debug.Build(t.Context(), module(t, source), nil, 3*time.Second)), t.TempDir()+"/a.raft"
+	p, file := must(debug.BuildWith(t.Context(), module(t, source), debug.Options{Patience: 3 * time.Second})), t.TempDir()+"/a.raft"
 	write(t, file, "cluster nodes=1\nuntil leader != 0\nsettle\nput x 1\nsettle\ncrash 1\n")
 	r := start(t, p)
 	stack := fmt.Sprintf(", in sync.(*Mutex).Lock ← lockTwice (%s) ← applyCommand (%s) ← ", placeOf(p, "func lockTwice"), placeOf(p, "lockTwice()"))
@@ -35,6 +35,6 @@ func TestARequestIsAwaitedAfterAStall(t *testing.T) {
 	t.Parallel()
 	dir := module(t, edited(t, "\tgo listen(clientServer,", "\tclientServer.ConnState = stall\n\tgo listen(clientServer,"))
 	write(t, dir+"/stall.go", read("testdata/lines/stall.go"))
-	r := start(t, must(debug.Build(t.Context(), dir, nil, 500*time.Millisecond)))
+	r := start(t, must(debug.BuildWith(t.Context(), dir, debug.Options{Patience: 500 * time.Millisecond})))
 	r.do("cluster nodes=1; settle; campaign 1; settle; http GET /stall; put x 1; settle; expect answer.status == 204")
 }

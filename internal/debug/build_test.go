@@ -17,7 +17,7 @@ import (
 // refused checks that a program is refused in one line, when it is built or when it starts.
 func refused(t *testing.T, dir, want string, arguments ...string) {
 	t.Helper()
-	p, err := debug.Build(t.Context(), dir, arguments, patience)
+	p, err := debug.BuildWith(t.Context(), dir, debug.Options{Arguments: arguments, Patience: patience})
 	if err == nil {
 		_, err = start(t, p).Do("cluster")
 	}

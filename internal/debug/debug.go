@@ -49,11 +49,6 @@ type Options struct {
 	Lines bool
 }
 
-// Build is BuildWith for a program whose requests are not declared.
-func Build(ctx context.Context, dir string, arguments []string, patience time.Duration) (*debuggee.Program, error) {
-	return BuildWith(ctx, dir, Options{Arguments: arguments, Patience: patience})
-}
-
 // BuildWith builds the main package in dir for session.OfProgram. When ctx ends, all processes are killed and the build is
 // removed. If dir is "raftexample", and no folder has that name, it downloads and builds etcd's program.
 func BuildWith(ctx context.Context, dir string, o Options) (*debuggee.Program, error) {

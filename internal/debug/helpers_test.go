@@ -86,7 +86,7 @@ const patience = 25 * time.Second
 
 func build(t testing.TB, dir string, arguments ...string) *debuggee.Program {
 	t.Helper()
-	p, err := debug.Build(t.Context(), dir, arguments, patience)
+	p, err := debug.BuildWith(t.Context(), dir, debug.Options{Arguments: arguments, Patience: patience})
 	if err != nil {
 		t.Fatal(err)
 	}

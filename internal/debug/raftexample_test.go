@@ -36,7 +36,7 @@ func TestOnlyAFolderHidesEtcdsRaftexample(t *testing.T) {
 	t.Chdir(t.TempDir())
 	t.Setenv("PATH", "")
 	errorOf := func(name string) error {
-		_, err := debug.Build(t.Context(), name, nil, patience)
+		_, err := debug.BuildWith(t.Context(), name, debug.Options{Patience: patience})
 		return err
 	}
 	wantOneLine(t, errorOf("raftexample"), "go is not in PATH", "raftviz --view inside")
@@ -60,7 +60,7 @@ func useProxy(t *testing.T, proxy string) {
 
 func TestTheFirstStartOfRaftexampleAsksForANetwork(t *testing.T) {
 	useProxy(t, "off")
-	_, err := debug.Build(t.Context(), "raftexample", nil, patience)
+	_, err := debug.BuildWith(t.Context(), "raftexample", debug.Options{Patience: patience})
 	wantOneLine(t, err, "GOPROXY=off", "needs a network", "raftviz --view inside")
 }
 
@@ -73,7 +73,7 @@ func TestOnlyAFailedDownloadIsBlamedOnTheNetwork(t *testing.T) {
 	} {
 		useProxy(t, c.proxy)
 		t.Setenv("GOFLAGS", "-modcacherw "+c.flags)
-		_, err := debug.Build(t.Context(), "raftexample", nil, patience)
+		_, err := debug.BuildWith(t.Context(), "raftexample", debug.Options{Patience: patience})
 		wantOneLine(t, err, c.want)
 		if blames := strings.Contains(err.Error(), "network"); blames != (c.flags == "") {
 			t.Errorf("with the flags %q, the error is %v", c.flags, err)
@@ -244,7 +244,7 @@ func TestAChangedRaftexampleIsRefused(t *testing.T) {
 			_ = changed.Copy(f)
 		}
 	})
-	_, err := debug.Build(t.Context(), "raftexample", nil, patience)
+	_, err := debug.BuildWith(t.Context(), "raftexample", debug.Options{Patience: patience})
 	wantOneLine(t, err, "go refuses go.etcd.io/etcd/v3@", "checksum mismatch")
 	if strings.Contains(err.Error(), "network") {
 		t.Errorf("the error blames the network: %v", err)

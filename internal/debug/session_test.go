@@ -67,7 +67,7 @@ func TestABlockedStatementMakesNoStepAndCanGoOn(t *testing.T) {
 	gate := t.TempDir() + "/open"
 	wait := fmt.Sprintf("for !fileutil.Exist(%q) { time.Sleep(time.Millisecond) }", gate)
 	source := edited(t, first, wait+"\n"+first)
-	p := must(debug.Build(t.Context(), module(t, source), nil, 3*time.Second))
+	p := must(debug.BuildWith(t.Context(), module(t, source), debug.Options{Patience: 3 * time.Second}))
 	r := start(t, p)
 	r.fails("ready 1", "n1 is still running "+placeOf(p, wait))
 	r.do("expect step == 1; tick 1")

@@ -150,14 +150,6 @@ func (g *Log) In(step int) []*Line {
 	return slices.Clip(g.Lines[first(step):first(step+1)])
 }
 
-// Index returns the position of a line in Lines, -1 if it is not there.
-func (g *Log) Index(l *Line) int {
-	if i := indexOf(g.Lines, l.number); i >= 0 && g.Lines[i] == l {
-		return i
-	}
-	return -1
-}
-
 func indexOf(lines []*Line, number int) int {
 	if i, found := slices.BinarySearchFunc(lines, number, func(l *Line, number int) int { return l.number - number }); found {
 		return i

@@ -114,7 +114,6 @@ func (m *marker) markFile(f *goFile) {
 	}
 	m.WaitNamed = cmp.Or(m.WaitNamed, findParameter(f, debuggee.WaitParameter))
 	m.ReadNamed = cmp.Or(m.ReadNamed, findParameter(f, debuggee.ReadParameter))
-	m.KnowsWait, m.KnowsRead = m.WaitNamed != nil, m.ReadNamed != nil
 }
 
 // receivesReady reports whether a case has the form "rd := <-x.Ready()".

@@ -63,8 +63,8 @@ func TestAProgramKnowsTheParametersOfAllItsFiles(t *testing.T) {
 		{`const d = "other"`, true, true},
 	} {
 		m.markFile(parseMain(t, file.source))
-		if m.KnowsWait != file.wait || m.KnowsRead != file.read {
-			t.Errorf("after %s: KnowsWait %v and KnowsRead %v, want %v and %v", file.source, m.KnowsWait, m.KnowsRead, file.wait, file.read)
+		if knowsWait, knowsRead := m.WaitNamed != nil, m.ReadNamed != nil; knowsWait != file.wait || knowsRead != file.read {
+			t.Errorf("after %s: it knows the wait: %v, and the read: %v, want %v and %v", file.source, knowsWait, knowsRead, file.wait, file.read)
 		}
 	}
 }

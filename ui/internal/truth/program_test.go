@@ -87,7 +87,7 @@ func buildSmallNode(t *testing.T) func() *session.Session {
 			t.Fatal(err)
 		}
 	}
-	built, err := debug.Build(t.Context(), dir, []string{"--snapshot", "6"}, time.Minute)
+	built, err := debug.BuildWith(t.Context(), dir, debug.Options{Arguments: []string{"--snapshot", "6"}, Patience: time.Minute})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -165,7 +165,7 @@ func TestRaftexampleDiffersOnlyAsListed(t *testing.T) {
 
 // compareAll builds a program, and compares the example of each row and the generated scripts.
 func compareAll(t *testing.T, of Program, scripts int, dir string, arguments ...string) {
-	built := must(debug.Build(t.Context(), dir, arguments, time.Minute))
+	built := must(debug.BuildWith(t.Context(), dir, debug.Options{Arguments: arguments, Patience: time.Minute}))
 	for _, r := range table {
 		if _, hasSymptom := symptoms[r.name]; r.of&of == 0 || !hasSymptom && r.name != "dropped read" && r.name != "timeout" {
 			continue

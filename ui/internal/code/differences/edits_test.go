@@ -69,7 +69,7 @@ func TestAnEditedLoopDoesTheSameHarmInTheSmallNode(t *testing.T) {
 	labtest.OnlyLong(t)
 	t.Parallel()
 	file := t.TempDir() + "/edit.json"
-	built := must(debug.Build(t.Context(), editableFolder(t), []string{"--edit", file}, time.Minute))
+	built := must(debug.BuildWith(t.Context(), editableFolder(t), debug.Options{Arguments: []string{"--edit", file}, Patience: time.Minute}))
 	built.RunPlain = func(context.Context, int) (*say.Text, error) { return nil, nil } // its result would depend on timing
 	question, counts := "explore runs=1 as-code", map[string]int{}                     // the fixed situations have all harms
 	if *searchRuns > 0 {
