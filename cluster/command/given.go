@@ -72,7 +72,7 @@ func readLogs(words []string) (_ any, n int, _ error) {
 	for part := range strings.SplitSeq(strings.Join(words[:n], " "), "|") {
 		log, err := readTerms(cmp.Or(strings.TrimSpace(part), emptyLog))
 		if err != nil {
-			return nil, n, say.Errorf(`has %q, which %w; "|" separates the logs`, excerpt(strings.TrimSpace(part)), err)
+			return nil, n, say.Errorf(`has %q, which %w; "|" separates the logs`, say.Excerpt(strings.TrimSpace(part)), err)
 		}
 		logs = append(logs, log)
 	}

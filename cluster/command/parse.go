@@ -113,7 +113,7 @@ func (p *Parser) parse(line string) (Command, error) {
 	name, rest := cutName(line)
 	spec := findTyped(name)
 	if spec == nil {
-		return Command{}, say.Errorf("unknown command %q; %s", excerpt(name), suggestion(line))
+		return Command{}, say.Errorf("unknown command %q; %s", say.Excerpt(name), suggestion(line))
 	}
 	args, err := spec.parse(rest, p.View, name != strings.ToLower(name))
 	if err != nil {
@@ -234,7 +234,7 @@ func (r *argReader) read() error {
 		p := r.named()
 		switch {
 		case p == nil:
-			return say.Errorf("unexpected %q; usage: %s", excerpt(r.words[0]), r.spec.Usage())
+			return say.Errorf("unexpected %q; usage: %s", say.Excerpt(r.words[0]), r.spec.Usage())
 		case slices.Contains(given, p.key()):
 			return say.Errorf("%s is given twice; once is allowed", p.key())
 		case p.Key != "":
@@ -304,12 +304,6 @@ func (r *argReader) value(p Param) error {
 	}
 	r.args[p.key()], r.words = value, r.words[n:]
 	return nil
-}
-
-// excerpt returns as much of a wrong argument as an error repeats, so that the reader still finds the reason after it.
-func excerpt(argument string) string {
-	const columns = 60
-	return say.English(say.Cut(argument, columns))
 }
 
 // missing returns the error for an argument that is not in the line.

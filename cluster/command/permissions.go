@@ -27,7 +27,7 @@ var permissions = oneWord(say.Word("settings of cluster, and violate, obey, raft
 		names := strings.Split(word, ",")
 		for _, name := range names {
 			if setting.Find(name) == nil && !slices.Contains(behaviours(), name) {
-				return nil, say.Errorf("has an unknown name, %q; allowed are the settings of cluster, and %s", excerpt(name), strings.Join(behaviours(), ", "))
+				return nil, say.Errorf("has an unknown name, %q; allowed are the settings of cluster, and %s", say.Excerpt(name), strings.Join(behaviours(), ", "))
 			}
 		}
 		return names, nil
@@ -52,7 +52,7 @@ func commandList(isFurther func(word string) bool) *Type {
 			case isFurther(name):
 				names = append(names, name)
 			default:
-				return nil, say.Errorf("has %q, which is no command that changes the cluster", excerpt(name))
+				return nil, say.Errorf("has %q, which is no command that changes the cluster", say.Excerpt(name))
 			}
 		}
 		return names, nil

@@ -36,23 +36,16 @@ const rolesKey = "roles"
 
 // findFollower returns the first follower that is up and no learner, 0 for none.
 func findFollower(v *view.View) view.NodeID {
-	for _, n := range v.Nodes {
-		if n.Up && n.Role == view.Follower && !n.Learner {
-			return n.ID
-		}
-	}
-	return 0
+	return firstNode(v, func(n *view.Node) bool { return n.Up && n.Role == view.Follower && !n.Learner })
 }
 
 // findCrashed returns the first node that is down and was not removed, 0 for none.
 func findCrashed(v *view.View) view.NodeID {
-	for _, n := range v.Nodes {
-		if n.Down() && !n.Starting() && !n.Removed {
-			return n.ID
-		}
-	}
-	return 0
+	return firstNode(v, func(n *view.Node) bool { return n.Down() && !n.Starting() && !n.Removed })
 }
+
+// firstNode returns the first node that fits, 0 for none.
+func firstNode(v *view.View, fits func(*view.Node) bool) view.NodeID { return cmp.Or(v.Where(fits)...) }
 
 // takesRoles is false for the commands that describe a cluster before its first election.
 func (s *Spec) takesRoles() bool { return !s.Does(startsCluster, GivesState) }

@@ -137,7 +137,7 @@ func (p Param) fallback() any { return cmp.Or(p.Default, p.Type.zero) }
 // subject returns the beginning of an error about the argument. It has the words that the user
 // gave: `COUNT "0"` or "nodes=12".
 func (p Param) subject(words []string) string {
-	text := excerpt(strings.Join(words, " "))
+	text := say.Excerpt(strings.Join(words, " "))
 	switch {
 	case p.Key != "":
 		return p.Key + "=" + text

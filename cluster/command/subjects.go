@@ -104,10 +104,7 @@ func brokenNode(v *view.View) view.NodeID {
 			return id
 		}
 	}
-	if outside := v.Where(func(n *view.Node) bool { return n.Up && !n.Removed && !l.Config.Has(n.ID) }); len(outside) > 0 {
-		return outside[0]
-	}
-	return 0
+	return firstNode(v, func(n *view.Node) bool { return n.Up && !n.Removed && !l.Config.Has(n.ID) })
 }
 
 // isBroken reports whether a node cannot do its work, whatever its links do.

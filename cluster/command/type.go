@@ -78,7 +78,7 @@ func (t *Type) withCandidates(candidates func(v *view.View) []string) *Type {
 
 // orAll returns a type that also accepts the word "all". Its value is then the zero value.
 func orAll(t *Type) *Type {
-	return &Type{
+	withAll := &Type{
 		allowed: say.New("%s, or all", t.allowed),
 		zero:    t.zero,
 		names:   t.names,
@@ -94,13 +94,8 @@ func orAll(t *Type) *Type {
 			}
 			return t.write(value)
 		},
-		candidates: func(v *view.View, before []string) []string {
-			if len(before) > 0 {
-				return nil
-			}
-			return append([]string{"all"}, t.candidates(v, nil)...)
-		},
 	}
+	return withAll.withCandidates(func(v *view.View) []string { return append([]string{"all"}, t.candidates(v, nil)...) })
 }
 
 // isNot returns the error for a word that has the wrong form: "is not a node; nodes are 1-9".

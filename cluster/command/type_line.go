@@ -98,7 +98,7 @@ func readPart(rest string, v *view.View) (any, string, error) {
 	}
 	steps, err := readNumber(count, 1, maxPartSteps)
 	if err != nil {
-		return nil, "", say.Errorf("COUNT %q %w", excerpt(count), err)
+		return nil, "", say.Errorf("COUNT %q %w", say.Excerpt(count), err)
 	}
 	if s := SpecOf(line); s != nil && (s.Run == nil || s.Does(startsCluster, GivesState, limitsCommand)) {
 		return nil, "", say.Errorf("cannot run %q; commands that act on the cluster are allowed", s.Name)

@@ -110,7 +110,7 @@ func readSettings(text string) (Variation, error) {
 		case key == "loss" || Find(key) != nil:
 			return Variation{}, say.Errorf(`%q belongs to a command; to change a command, "save" the run, edit the file and "load" it`, key)
 		default:
-			return Variation{}, say.Errorf(`%q is no setting; "help cluster" lists them, such as election=3`, excerpt(key))
+			return Variation{}, say.Errorf(`%q is no setting; "help cluster" lists them, such as election=3`, say.Excerpt(key))
 		}
 	}
 	_, err := Find("cluster").parse(text, nil, false)
@@ -121,7 +121,7 @@ func readSeeds(text string) (v Variation, err error) {
 	count := 0
 	if first, rest := cutName(text); first != "" && !strings.Contains(first, "=") {
 		if count, err = readNumber(first, 1, maxSeeds); err != nil {
-			return v, say.Errorf("COUNT %q %w", excerpt(first), err)
+			return v, say.Errorf("COUNT %q %w", say.Excerpt(first), err)
 		}
 		text = rest
 	}

@@ -25,7 +25,10 @@ const maxLength = 4096
 
 // Condition is a compiled condition. It caches values of the last view, so that it is fast enough
 // to be evaluated after every step. It is not safe for concurrent use.
-type Condition struct {
+type Condition struct{ source }
+
+// source has what a Condition and an Expression have in common.
+type source struct {
 	text    string
 	mistake error
 	// evaluator is nil before the first evaluation, because a long script has many conditions.
@@ -105,8 +108,8 @@ func (c *Condition) begin(v *view.View) {
 
 func (c *Condition) end() { c.evaluator = c.reusable() }
 
-// String returns the condition's text.
-func (c *Condition) String() string { return c.text }
+// String returns the text.
+func (s *source) String() string { return s.text }
 
 // Holds reports whether the condition is true in v. It returns an error if the condition
 // cannot be evaluated there, for example because it reads a field of an entry that does not

@@ -33,7 +33,7 @@ func notBoolean(text, goType string) error {
 	case plainTypes(goType) == "list":
 		return say.Errorf("a condition must be true or false; compare the length of this list, as in len(…) > 0")
 	}
-	name, value := plainTypes(goType), cutToken(text)
+	name, value := plainTypes(goType), say.Excerpt(text)
 	if strings.ContainsAny(value, "?|;") { // these bind less than a comparison
 		value = "(" + value + ")"
 	}
@@ -95,13 +95,13 @@ func rephrase(message string) *say.Text {
 		return say.New("the number is too large; at most %d is allowed", math.MaxInt64)
 	}
 	if m := unexpected.FindStringSubmatch(message); m != nil {
-		return say.New("unexpected %s", cutToken(m[1]))
+		return say.New("unexpected %s", say.Excerpt(m[1]))
 	}
 	if m := nodeAsName.FindStringSubmatch(message); m != nil {
 		return say.New("unknown name %q; write %s for its number, or node(%s) for its fields", "n"+m[1], m[1], m[1])
 	}
 	if m := unknownName.FindStringSubmatch(message); m != nil {
-		return say.New("unknown name %q; names are %s", cutToken(m[1]), Scopes()[0].list())
+		return say.New("unknown name %q; names are %s", say.Excerpt(m[1]), Scopes()[0].list())
 	}
 	if m := badArgument.FindStringSubmatch(message); m != nil {
 		return say.New("%s takes %s, not %s", m[3], plainTypes(m[2]), plainTypes(m[1]))
@@ -120,10 +120,10 @@ func sayUnknownField(goType, name string) *say.Text {
 	}
 	for _, s := range Scopes() {
 		if s.goType == goType {
-			return say.New("%s has no %q; it has %s", s.Of, cutToken(name), s.list())
+			return say.New("%s has no %q; it has %s", s.Of, say.Excerpt(name), s.list())
 		}
 	}
-	return say.New("%s has no field %q", plainTypes(goType), cutToken(name))
+	return say.New("%s has no field %q", plainTypes(goType), say.Excerpt(name))
 }
 
 // rephraseTypes is rephrase for a message that can be about wrong types.
@@ -143,12 +143,6 @@ func rephraseTypes(message string) *say.Text {
 		return say.New("%s; compare the number first, as in leader != 0", oneLine(message))
 	}
 	return say.New("%s", oneLine(message))
-}
-
-// cutToken returns as much of a name or a text of the condition as an error repeats.
-func cutToken(token string) string {
-	const columns = 60
-	return say.English(say.Cut(token, columns))
 }
 
 // oneLine returns a message of expr as one short line. The message can contain a value of any size.

@@ -10,12 +10,7 @@ import (
 )
 
 // Expression is like a Condition, but its value can have any type. It is not safe for concurrent use.
-type Expression struct {
-	text    string
-	mistake error
-	// evaluator is nil before the first evaluation.
-	*evaluator
-}
+type Expression struct{ source }
 
 // CompileExpression compiles an expression. Its errors are like those of Compile.
 func CompileExpression(text string) (*Expression, error) {
@@ -35,9 +30,6 @@ func CompileExpression(text string) (*Expression, error) {
 
 // Fresh returns the same expression without cached values: see Condition.Fresh.
 func (x *Expression) Fresh() *Expression { return &Expression{text: x.text, mistake: x.mistake} }
-
-// String returns the expression's text.
-func (x *Expression) String() string { return x.text }
 
 // Value returns the whole value in v, in one line. A node, an entry and a message have all their fields, with ? for one that
 // the source of v does not know. The errors are those of Condition.Holds.

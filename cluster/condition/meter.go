@@ -37,7 +37,7 @@ func (b *budget) compile(text string, r *reader, options ...expr.Option) (*vm.Pr
 	if sizeOf(tree.Node) > maxSize {
 		return nil, errComplex
 	}
-	ast.Walk(&tree.Node, shadowing{config})
+	ast.Walk(&tree.Node, visitor(func(n ast.Node) { allowShadowing(n, config) }))
 	if _, err := new(checker.Checker).PatchAndCheck(tree, config); err != nil {
 		return nil, err
 	}

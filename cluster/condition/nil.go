@@ -14,10 +14,7 @@ import (
 
 // Mistake returns an error if a comparison always has the same result, because a name is misspelt or a value is never nil.
 // Compile accepts such a condition, because a saved session can have it.
-func (c *Condition) Mistake() error { return c.mistake }
-
-// Mistake is like Condition.Mistake.
-func (x *Expression) Mistake() error { return x.mistake }
+func (s *source) Mistake() error { return s.mistake }
 
 // checkNil returns an error for such a comparison.
 func checkNil(b *ast.BinaryNode) error {
@@ -55,5 +52,5 @@ func nameOf(value ast.Node) string {
 		}
 	}
 	_, field := condsyntax.Field(value)
-	return cutToken(field)
+	return say.Excerpt(field)
 }

@@ -2,6 +2,7 @@ package say
 
 import (
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -47,9 +48,7 @@ func findSlots(format string) (slots []slot) {
 // spaceArguments corrects the blanks around the translated texts among the arguments of a translated format. No blank stands
 // between two Chinese characters, and one stands between such a character and a Latin letter or a digit.
 func spaceArguments(format string, args []any) string {
-	slots := findSlots(format)
-	for i := len(slots) - 1; i >= 0; i-- {
-		s := slots[i]
+	for _, s := range slices.Backward(findSlots(format)) {
 		if text := phraseAt(args, s.argument); text != "" {
 			first, _ := utf8.DecodeRuneInString(text)
 			last, _ := utf8.DecodeLastRuneInString(text)
@@ -77,50 +76,35 @@ func phraseAt(args []any, i int) string {
 func spaceBefore(format string, at int, first rune) string {
 	head, hasBlank := strings.CutSuffix(format[:at], " ")
 	neighbour, _ := utf8.DecodeLastRuneInString(head)
-	if needsBlank(neighbour, first, hasBlank) == hasBlank {
-		return format
-	}
-	if hasBlank {
-		return head + format[at:]
-	}
-	return head + " " + format[at:]
+	return head + chooseBlank(neighbour, first, hasBlank) + format[at:]
 }
 
 // spaceAfter corrects the blank after a text that ends with `last`, at a place in a format.
 func spaceAfter(format string, at int, last rune) string {
 	tail, hasBlank := strings.CutPrefix(format[at:], " ")
 	neighbour, _ := utf8.DecodeRuneInString(tail)
-	if needsBlank(neighbour, last, hasBlank) == hasBlank {
-		return format
-	}
-	if hasBlank {
-		return format[:at] + tail
-	}
-	return format[:at] + " " + tail
+	return format[:at] + chooseBlank(neighbour, last, hasBlank) + tail
 }
 
-// needsBlank reports whether a blank belongs between a character of a format and one of its argument. If no rule applies,
-// the format stays as it is.
-func needsBlank(ofFormat, ofArgument rune, hasBlank bool) bool {
+// chooseBlank returns the " " or "" between a character of a format and one of its argument. If no rule applies, the format
+// stays as it is.
+func chooseBlank(ofFormat, ofArgument rune, hasBlank bool) string {
+	followsRules := unicode.Is(unicode.Han, ofFormat)
+	isLatin := ofArgument < utf8.RuneSelf && (unicode.IsLetter(ofArgument) || unicode.IsDigit(ofArgument))
 	switch {
-	case !unicode.Is(unicode.Han, ofFormat):
-	case unicode.Is(unicode.Han, ofArgument):
-		return false
-	case ofArgument < utf8.RuneSelf && (unicode.IsLetter(ofArgument) || unicode.IsDigit(ofArgument)):
-		return true
+	case followsRules && unicode.Is(unicode.Han, ofArgument):
+		return ""
+	case followsRules && isLatin, hasBlank:
+		return " "
 	}
-	return hasBlank
+	return ""
 }
 
 // chooseSeparator returns the separator for some items. Chinese has one comma between clauses, and another one between names.
 func chooseSeparator(items []string, separator string) string {
-	if separator != "，" {
+	isClause := func(item string) bool { return strings.Contains(item, " ") || strings.ContainsFunc(item, Ideographic) }
+	if separator != "，" || slices.ContainsFunc(items, isClause) {
 		return separator
-	}
-	for _, item := range items {
-		if strings.ContainsFunc(item, func(r rune) bool { return r == ' ' || Ideographic(r) }) {
-			return separator
-		}
 	}
 	return "、"
 }

@@ -159,7 +159,7 @@ var renamedOptions = map[string]string{
 func clusterOptions(d *directive) (options []string, err error) {
 	for _, key := range d.options {
 		name := cmp.Or(renamedOptions[key], key)
-		if !isClusterOption(name) {
+		if setting.Find(name) == nil { // an option and a setting with the same name have the same meaning
 			return nil, say.Errorf("add-nodes: raftviz has no option %s", key)
 		}
 		options = append(options, name+"="+strings.Replace(d.values[key], "lease-based", "lease", 1))
@@ -217,10 +217,6 @@ func (t *translator) addLaterNodes(first int, options []string) (lines []string,
 	}
 	return lines, nil
 }
-
-// isClusterOption reports whether the command "cluster" also has this option of add-nodes. Options with
-// the same name have the same meaning.
-func isClusterOption(key string) bool { return setting.Find(key) != nil }
 
 // messages returns the lines for deliver-msgs. It delivers the messages to some nodes, and drops those to
 // others. With type=, it does this only for one type of messages.

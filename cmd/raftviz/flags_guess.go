@@ -69,7 +69,11 @@ var guessedFlags = map[string]string{
 
 func hasWord(list, word string) bool { return slices.Contains(strings.Fields(list), word) }
 
+// didYouMean returns nil for no lines.
 func didYouMean(lines ...string) say.Sayer {
+	if len(lines) == 0 {
+		return nil
+	}
 	return say.New("did you mean %s?", say.Join(lines, " or "))
 }
 
@@ -140,9 +144,6 @@ func meantUse(root *cobra.Command, word string) say.Sayer {
 			lines = append(lines, c.CommandPath())
 		}
 	}
-	if lines == nil {
-		return nil
-	}
 	return didYouMean(lines...)
 }
 
@@ -203,9 +204,6 @@ func rootFlagHint(root *cobra.Command, word string) say.Sayer {
 		if slices.Contains(flagNames(c), word) {
 			lines = append(lines, c.CommandPath()+" --"+word)
 		}
-	}
-	if lines == nil {
-		return nil
 	}
 	return didYouMean(lines...)
 }

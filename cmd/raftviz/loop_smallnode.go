@@ -90,20 +90,14 @@ func checkProgramFolder(dir string) error {
 type programFile struct{ name, text string }
 
 // programFiles returns the Go files of the small node, and then its module files.
-func programFiles() (files []programFile, err error) {
-	sources := program.SmallNodeFiles()
-	names, err := fs.Glob(sources, "*.go")
-	if err != nil {
-		return nil, err
-	}
+func programFiles() (files []programFile) {
+	sources := program.SmallNodeFiles() // they are embedded, so they can be read
+	names, _ := fs.Glob(sources, "*.go")
 	for _, name := range names {
-		text, err := fs.ReadFile(sources, name)
-		if err != nil {
-			return nil, err
-		}
+		text, _ := fs.ReadFile(sources, name)
 		files = append(files, programFile{name, string(text)})
 	}
-	return append(files, programFile{"go.mod", smallNodeMod}, programFile{"go.sum", smallNodeSum}), nil
+	return append(files, programFile{"go.mod", smallNodeMod}, programFile{"go.sum", smallNodeSum})
 }
 
 // writeProgram writes all files of the program, or none.
@@ -111,10 +105,7 @@ func writeProgram(dir string) error {
 	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return say.Errorf("new: %w", err)
 	}
-	files, err := programFiles()
-	if err != nil {
-		return err
-	}
+	files := programFiles()
 	for i, f := range files {
 		if err := disk.CreateOutput(filepath.Join(dir, f.name), []byte(f.text)); err != nil {
 			for _, written := range files[:i] {

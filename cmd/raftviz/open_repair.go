@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"math"
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -102,11 +103,11 @@ func (r *repair) state(e *evidence.Evidence) (s copies.State, err error) {
 	}
 	s.Restored = nil
 	for _, name := range r.restored {
-		m := memberOf(e, name)
-		if m == nil {
+		at := slices.IndexFunc(e.Members, func(m *evidence.Member) bool { return name == m.Name || name == m.ID.String() })
+		if at < 0 {
 			return s, say.Errorf("open: --restored: there is no member %s; the members are %s", name, strings.Join(say.Each(e.Members, nameOf), ", "))
 		}
-		s.Restored = append(s.Restored, m.ID)
+		s.Restored = append(s.Restored, e.Members[at].ID)
 	}
 	return s, nil
 }
@@ -119,16 +120,6 @@ type withNames struct {
 
 func (w withNames) Error() string { return w.Say(w.error) }
 func (w withNames) Unwrap() error { return w.error }
-
-// memberOf returns the member with this name or ID, nil if there is none.
-func memberOf(e *evidence.Evidence, name string) *evidence.Member {
-	for _, m := range e.Members {
-		if name == m.Name || name == m.ID.String() {
-			return m
-		}
-	}
-	return nil
-}
 
 // nameOf returns the member's name, or its ID if it has none.
 func nameOf(m *evidence.Member) string { return cmp.Or(m.Name, m.ID.String()) }
