@@ -68,16 +68,18 @@ func (c *collector) collect(paths []string) error {
 		if filepath.Base(path) == macFolder {
 			continue
 		}
-		before := len(c.files) + len(c.answers)
+		before := c.count()
 		if err := c.addGiven(path); err != nil {
 			return say.Errorf("grade: %w", err)
 		}
-		if len(c.files)+len(c.answers) == before {
+		if c.count() == before {
 			return errNoScript(path)
 		}
 	}
 	return nil
 }
+
+func (c *collector) count() int { return len(c.files) + len(c.answers) }
 
 func (c *collector) addGiven(path string) error {
 	info, err := os.Lstat(path)

@@ -87,7 +87,7 @@ func readKeys(path string) ([]gradebook.Key, error) {
 const zipMagic, oldExcelMagic = "PK\x03\x04", "\xd0\xcf\x11\xe0"
 
 // beginningOf returns the first bytes of a regular file, and else "". A pipe can be read only once.
-func beginningOf(path string, bytes int) string {
+func beginningOf(path string) string {
 	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
 		return ""
 	}
@@ -96,13 +96,13 @@ func beginningOf(path string, bytes int) string {
 		return ""
 	}
 	defer file.Close()
-	magic := make([]byte, bytes)
+	magic := make([]byte, len(zipMagic))
 	n, _ := file.Read(magic)
 	return string(magic[:n])
 }
 
 func readList(path string, columns gradebook.Columns, e office.Encoding) (gradebook.List, error) {
-	switch beginningOf(path, len(zipMagic)) {
+	switch beginningOf(path) {
 	case oldExcelMagic:
 		return gradebook.List{}, say.Errorf(`%s: the file has the format of Excel 97, or a password; save the list as XLSX or "CSV UTF-8"`, path)
 	case zipMagic:

@@ -94,8 +94,8 @@ func (c *collector) addZip(zip homework) error {
 		c.files = append(c.files, zip)
 		return os.RemoveAll(a.folder)
 	}
-	before := len(c.files)
-	if err := c.addFolder(homework{path: a.folder, in: a, root: zip.root}); err != nil || len(c.files) > before {
+	before := c.count()
+	if err := c.addFolder(homework{path: a.folder, in: a, root: zip.root}); err != nil || c.count() > before {
 		return err
 	}
 	zip.skipped = "it has no file"

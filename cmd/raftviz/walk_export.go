@@ -26,7 +26,7 @@ func newWalkExport(in lang.Language) *cobra.Command {
 			"If the name after -o does not end in .html, it is a folder. The lesson is then written as Markdown, and\n" +
 			"each picture as SVG. The same lesson always gives the same bytes."),
 		Example: "  raftviz walk export election -o election.html\n  raftviz walk export election --no-answers -o worksheet.html",
-		Args:    oneArgument(1, "lessons", "walk export NAME|FILE -o FILE.html"),
+		Args:    oneArgument(1, "lessons", "walk export NAME|FILE|DIR -o FILE.html"),
 		RunE: func(c *cobra.Command, args []string) error {
 			if err := p.read(c, ""); err != nil {
 				return err

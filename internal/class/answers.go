@@ -43,7 +43,9 @@ func (h *Hall) formatAnswers() []byte {
 		headings = append(headings, fmt.Sprintf("%s (right: %s)", title, cmp.Or(formatChoice(polls[q].right), "unknown")))
 		ofTimes = append(ofTimes, title+" (time)")
 		for place := range polls[q].choices {
-			names[place] = cmp.Or(names[place]) // the teacher can have removed their key, and they still get a row
+			if _, hasName := names[place]; !hasName { // the teacher has removed their key
+				names[place] = grade.Header{}
+			}
 		}
 	}
 	rows := [][]string{append(headings, ofTimes...)}
@@ -54,7 +56,8 @@ func (h *Hall) formatAnswers() []byte {
 			if choice != 0 && !at.IsZero() {
 				times[i] = at.Format(time.RFC3339)
 			}
-			if row = append(row, formatChoice(choice)); choice != 0 && choice == polls[q].right {
+			row = append(row, formatChoice(choice))
+			if choice != 0 && choice == polls[q].right {
 				score++
 			}
 		}

@@ -21,7 +21,10 @@ func (h *Hall) formatDue(m *screen.Model, layout string) string {
 
 // withLateFiles adds to the receipt of a hand-in how many of the guest's files are late.
 func (g *guest) withLateFiles(m *screen.Model, receipt string) string {
-	if late := g.student.CountFiles(g.hall.isLate); late > 0 && receipt != "" {
+	if receipt == "" || !g.hall.isLate(time.Now()) {
+		return receipt
+	}
+	if late := g.student.CountFiles(g.hall.isLate); late > 0 {
 		return m.F("%s; late files: %d; punctual work still counts", receipt, late)
 	}
 	return receipt

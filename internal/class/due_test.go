@@ -92,3 +92,17 @@ func TestALateHandInIsCalledLate(t *testing.T) {
 		}
 	}
 }
+
+func TestAGivenPlaceKeepsItsPunctualAnswer(t *testing.T) {
+	c := beginPollAsHomework(t)
+	c.hall.Start.Due = &past
+	q := asked{c.homework[0].Key(), 0}
+	for at, want := range map[time.Time]int{past: 1, past.Add(time.Second): 2} {
+		c.castAt(1, at)
+		c.hall.votes.restoreVote(q, 2, 2, future)
+		c.hall.votes.merge(1, 2, c.hall.isLate)
+		if got := c.hall.votes.choicesOn(q); int(got[2]) != want {
+			t.Errorf("with an old answer at %v, the votes are %v", at, got)
+		}
+	}
+}

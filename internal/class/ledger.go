@@ -144,12 +144,13 @@ func (l *ledger) noteRight(lesson string, done []lessonstate.Result) {
 	}
 }
 
-// merge moves the votes of a place to the one that it is given to. That one keeps its own, which are newer.
-func (l *ledger) merge(from, to int) {
+// merge moves the votes of a place to the one that it is given to. That one keeps its own, which are newer, unless only they are late.
+func (l *ledger) merge(from, to int, isLate func(time.Time) bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, p := range l.polls {
-		if p.choices[to] == 0 && p.choices[from] != 0 {
+		isOnlyNewLate := isLate(p.times[to]) && !isLate(p.times[from])
+		if p.choices[from] != 0 && (p.choices[to] == 0 || isOnlyNewLate) {
 			p.choices[to], p.times[to] = p.choices[from], p.times[from]
 		}
 		delete(p.choices, from)

@@ -250,7 +250,7 @@ func (s *Seat) adopt(given place) error {
 				g.tell(say.New("What you have done in the new place is on the screen below. To go on there, leave this screen, which gives up its moves."))
 			}
 			g.replaces = append(g.replaces, file)
-			g.hall.votes.merge(given.number, g.number)
+			g.hall.votes.merge(given.number, g.number, g.hall.isLate)
 			g.hall.changed()
 			g.load(p, file)
 			g.restoreAnswers(s.screens.All())

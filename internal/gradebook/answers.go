@@ -24,6 +24,8 @@ type Answers struct {
 type column struct {
 	lesson, title, right string
 	step                 int
+	// isCurrent is set if the lesson has a question with this step and title today.
+	isCurrent bool
 }
 
 // voter is a row with at least one vote. votes has them by their index in columns.

@@ -52,7 +52,9 @@ func New(columns []string) *Book {
 
 // NewForTasks is New for a table with one more column after the total, which says who has seen a solution.
 func NewForTasks(columns []string) *Book {
-	return &Book{columns: columns, rows: map[string]row{}, questions: map[string][]*question{}, seen: map[string]map[int]string{}}
+	b := New(columns)
+	b.seen = map[string]map[int]string{}
+	return b
 }
 
 // Add enters an attempt, whose points fill the columns from first on. Without points, it only lists the student. It

@@ -42,6 +42,12 @@ type answer struct {
 
 func (c column) String() string { return fmt.Sprintf("%s step %d", c.lesson, c.step) }
 
+// isIn reports whether a lesson has the question. l can be nil.
+func (c column) isIn(l *walkthrough.Lesson) bool {
+	hasStep := l != nil && 1 <= c.step && c.step <= len(l.Steps)
+	return hasStep && l.Steps[c.step-1].Question != nil && l.Steps[c.step-1].Title == c.title
+}
+
 // Enter gives the book the questions of the files, with those of the lecture first.
 func (z Quiz) Enter(ctx context.Context, files []Answers) {
 	slices.SortFunc(files, func(a, b Answers) int { // answers-10.csv is newer than answers-2.csv
@@ -55,17 +61,17 @@ func (z Quiz) Enter(ctx context.Context, files []Answers) {
 	slices.SortFunc(z.Book.lessons, func(a, b string) int { return cmp.Compare(slices.Index(order, a), slices.Index(order, b)) })
 }
 
-// complete corrects the headings of 0.17.0. They name the lesson's file, and lack the right answers that were not shown.
+// complete compares the columns with the lessons. Those of 0.17.0 name a lesson's file, and lack the right answers that were not shown.
 func (z Quiz) complete(ctx context.Context, columns []column) {
 	solved := map[*walkthrough.Lesson][]int{}
 	for i, c := range columns {
 		l := z.Lecture.FindNamed(c.lesson)
 		if l == nil {
+			columns[i].isCurrent = c.isIn(walkthrough.OwnLesson("en", c.lesson))
 			continue
 		}
-		columns[i].lesson = l.NameAmong(z.Lecture.Lessons)
-		isAsked := func(s walkthrough.Step) bool { return s.Question != nil && s.Title == c.title }
-		if choicePattern.MatchString(c.right) || c.step < 1 || c.step > len(l.Steps) || !isAsked(l.Steps[c.step-1]) {
+		columns[i].lesson, columns[i].isCurrent = l.NameAmong(z.Lecture.Lessons), c.isIn(l)
+		if choicePattern.MatchString(c.right) || !c.isIn(l) {
 			continue
 		}
 		if solved[l] == nil {
@@ -79,7 +85,7 @@ func (z Quiz) complete(ctx context.Context, columns []column) {
 // sameQuestion has the ways to recognise a question, the surest first. An edit of the lesson can move it or change its title.
 var sameQuestion = []func(a, b column) bool{
 	func(a, b column) bool { return a.step == b.step && a.title == b.title },
-	func(a, b column) bool { return a.title == b.title },
+	func(a, b column) bool { return a.title == b.title && !(a.isCurrent && b.isCurrent) },
 	func(a, b column) bool { return a.step == b.step },
 }
 

@@ -63,6 +63,16 @@ func TestAQuestionCountsOnce(t *testing.T) {
 	}
 }
 
+func TestQuestionsWithOneTitleStayApart(t *testing.T) {
+	l := walkthrough.OwnLesson("en", "practice-elections")
+	for _, z := range []Quiz{{}, {Lecture: walkthrough.Course{Lessons: []*walkthrough.Lesson{l}}}} {
+		const file = "student,place,practice-elections %d: A tick (right: 1)\nAnna,1,1\n"
+		if table, _ := gradeAnswers(t, z, "class/answers.csv", fmt.Sprintf(file, 2), "home/answers.csv", fmt.Sprintf(file, 4)); !strings.HasSuffix(table, ",2,2\n") {
+			t.Errorf("the table is\n%s", table)
+		}
+	}
+}
+
 func TestDifferentAnswersOfOneStudentAreADoubt(t *testing.T) {
 	const headings = "student,place,week 2: Who? (right: 1),week 2: Who? (time)\n"
 	for name, c := range map[string]struct{ first, second, score string }{
