@@ -33,3 +33,13 @@ func TestTheHomeScreenDoesNotWaitForItsPicture(t *testing.T) {
 }
 
 func TestMain(m *testing.M) { screentest.Run(m) }
+
+func TestALongListHidesTheHomeScreen(t *testing.T) {
+	tools := func() []screen.Tool { return []screen.Tool{&rest.Tool{}, &debugger.Tool{}, Tool{}} }
+	s := screentest.Open(t, 120, 35, screen.Options{Home: true, Lessons: lessons.Course(), Tools: tools}.Probe)
+	s.Enter("walk")
+	s.Shows("Raft in five minutes")
+	s.Lacks("Step by hand")
+	s.Press("esc")
+	s.Shows("Step by hand")
+}
