@@ -156,7 +156,7 @@ func (d mode) Local(id view.NodeID) bool { return d.outside.Local(id) }
 func (d mode) Address(id view.NodeID) ([]byte, error) { return d.outside.Address(id) }
 
 func (d mode) Configure(c *node.Config) {
-	c.Lock, c.LogBytes = &d.locks.State, setting.LiveLogBytes
+	c.Lock, c.Unlock, c.LogBytes = d.locks.State.Lock, d.locks.State.Unlock, setting.LiveLogBytes
 	c.Configured = func(cc raftpb.ConfChangeV2, now *view.Config) { d.outside.Configured(c.ID, cc, now) }
 }
 
