@@ -44,12 +44,13 @@ func awaitRest() {
 	if isQuiet() {
 		return
 	}
-	var underWay awakeTime
+	var underWay, inCall awakeTime
 	for began := thisMoment(); ; {
 		runtime.Gosched()
 		requests, counted := unanswered.Load(), countGoroutines()
 		a := survey()
 		isOnTheWay := a.handlers < requests && !hasOtherServer
+		isStuckInCall := a.inSystemCall && inCall.add() > patience
 		switch {
 		case a.busy == nil && !isOnTheWay:
 			noteRest(counted, a)
@@ -57,7 +58,7 @@ func awaitRest() {
 		case a.busy == nil && underWay.add() > patience:
 			hasOtherServer = true
 			return
-		case a.busy != nil && time.Since(began.wall) > patience && (a.inSystemCall || !began.isHeldUp(a, patience)):
+		case isStuckInCall, a.busy != nil && time.Since(began.wall) > patience && !began.isHeldUp(a, patience):
 			restless = append(restless, a.busy...)
 			return
 		case a.busy == nil || a.inSystemCall:
