@@ -75,7 +75,7 @@ func (c *Course) Find(name string) *Lesson {
 	return nil
 }
 
-// FindNamed returns the lesson with a name such as "ready" or "03-ready", or with this path. It returns nil for none.
+// FindNamed returns the lesson that name refers to, or nil. name is "ready", "03-ready", or the path of the lesson's file.
 func (c *Course) FindNamed(name string) *Lesson {
 	path, _ := filepath.Abs(name)
 	for _, l := range c.Lessons {

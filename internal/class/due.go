@@ -6,7 +6,7 @@ import (
 	"raftviz/ui/screen"
 )
 
-// This file tells a guest about the deadline. The server takes late work too, and grade decides what counts.
+// This file shows the deadline to students. The server still accepts late work, and raftviz grade decides what counts.
 
 // isLate reports whether a time is after the deadline.
 func (h *Hall) isLate(at time.Time) bool { return h.Start.Due != nil && at.After(*h.Start.Due) }

@@ -21,7 +21,7 @@ type Start struct {
 	Address string `json:"address"`
 	Keys    string `json:"keys"`
 	HandIn  string `json:"handIn"`
-	// IsHomework and Due are no part of the identity. Due is the deadline that students see, nil for none.
+	// IsHomework and Due can differ when the class is resumed. Due is the deadline that students see, nil for none.
 	IsHomework bool       `json:"isHomework"`
 	Due        *time.Time `json:"due,omitempty"`
 }

@@ -146,8 +146,9 @@ func (z Quiz) enter(q *question, student string, now answer, row string) {
 		z.Note("some answers have no time, and count")
 	}
 	before, again := q.answers[student]
-	isSamePlace, isEarlier := before.place == now.place, now.at.Before(before.at)
-	if !again || isSamePlace && !isEarlier || !isSamePlace && isEarlier {
+	isChangedVote := now.place == before.place && !now.at.Before(before.at)
+	isFromEarlierPlace := now.place != before.place && now.at.Before(before.at)
+	if !again || isChangedVote || isFromEarlierPlace {
 		q.answers[student] = now
 	}
 	if again && before.points != now.points {

@@ -73,7 +73,7 @@ type handoutStep struct {
 	Picture, Beginning template.HTML
 }
 
-// WriteHandout writes lessons as one HTML page that loads nothing, for the screen and for paper.
+// WriteHandout writes lessons as one self-contained HTML file, for a browser and for printing.
 func WriteHandout(path, title string, all ...DrawnLesson) error {
 	var page bytes.Buffer
 	if err := handoutTemplate.Execute(&page, map[string]any{"Title": title, "Language": all[0].Language, "Lessons": say.Each(all, DrawnLesson.layOut)}); err != nil {

@@ -14,7 +14,7 @@ import (
 	"raftviz/ui/screen/keyaction"
 )
 
-// This file runs several lines, one after another.
+// This file runs scripts, and other lists of commands.
 
 // start runs the lines that the program was started with. It waits until the size of the terminal
 // is known, because an error may open a dialog.
@@ -59,7 +59,7 @@ func (m *Model) RunTyped(line string, commands []command.Line) {
 	}, session.UntilFlood)
 }
 
-// RunLines is runScript, and calls tell if all lines have run.
+// RunLines is like runScript for parsed lines. If none fails, it calls tell with the outcome of the last one.
 func (m *Model) RunLines(lines []command.Line, atStart bool, tell func(last Outcome), options ...session.Option) {
 	if len(lines) == 1 && m.tools.take(m, Input{Way: ByLastLine, Lines: lines}) {
 		return

@@ -182,7 +182,7 @@ func (km *Keymap) HintFor(id keyaction.ID, does string) frame.Hint {
 	return frame.Hint{Key: km.Of(id), Does: does, Action: id.Name()}
 }
 
-// ActionsWith returns the actions with the keys that they have if the user has configured these keys.
+// ActionsWith returns all actions and their keys, after applying a user's key configuration.
 func ActionsWith(keys map[string][]string) []config.Action {
 	m := newKeymap(&lang.English)
 	m.remap(keys)

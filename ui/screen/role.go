@@ -212,7 +212,7 @@ func (u *user) withVersion(line command.Line) command.Line {
 // choseNewerRaft reports whether the user wants another version than the default for some node.
 func (u *user) choseNewerRaft() bool { return len(u.raft) > 0 && slices.Max(u.raft) != view.Raft35 }
 
-// ExplainLessonsVersion says why a lesson does not run on the user's version.
+// ExplainLessonsVersion tells a user who has chosen a newer raft why the lesson runs raft 3.5.
 func (m *Model) ExplainLessonsVersion() {
 	if version, mixed := m.Viewer.View().RaftVersion(); m.choseNewerRaft() && version == view.Raft35 && !mixed {
 		m.Status.Explain(m.T("This lesson runs raft 3.5, because its text describes the steps of that version."))

@@ -229,7 +229,7 @@ func anyChange(v *view.View) Obstacle {
 
 func config(v *view.View) *view.Config { return v.Node(v.ClientNode()).Config }
 
-// NamesRemovedNode reports whether a proposed change is about a removed node. No key helps then.
+// NamesRemovedNode reports whether a proposed membership change names a removed node. The screen then suggests no key.
 func NamesRemovedNode(v *view.View, proposed *view.Event) bool {
 	cc := proposed.ProposedChange()
 	return cc != nil && slices.ContainsFunc(cc.AsV2().Changes, func(change raftpb.ConfChangeSingle) bool {
