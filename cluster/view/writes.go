@@ -4,7 +4,6 @@ import (
 	"strings"
 
 	"raftviz/cluster/say"
-	"raftviz/kv"
 )
 
 // Writes are the entries in a part of a log that write keys.
@@ -12,24 +11,6 @@ type Writes struct {
 	Count int
 	// Keys are the written keys and ranges in the order of the log, each once.
 	Keys []string
-}
-
-// Writes returns the writes from one index to another. It leaves out entries that the log does not have.
-func (l *Log) Writes(from, to uint64) (w Writes) {
-	seen := map[string]bool{}
-	for i := max(from, l.First()); i <= min(to, l.Last()); i++ {
-		touched := kv.WrittenKeys(l.Entry(i).Data)
-		if len(touched) > 0 {
-			w.Count++
-		}
-		for _, keys := range touched {
-			if key := keys.String(); !seen[key] {
-				seen[key] = true
-				w.Keys = append(w.Keys, key)
-			}
-		}
-	}
-	return w
 }
 
 // maxKeys is the number of keys that In lists.

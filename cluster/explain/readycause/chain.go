@@ -171,10 +171,10 @@ func lastOf(f *Filling, c *raftcalls.Call, in input) *Link {
 
 // reports reports whether a call tells raft that a part of a Ready was saved or applied.
 func reports(c *raftcalls.Call, in input, p *Part) bool {
-	saved, applied := p.saved.Len() > 0 || p.Snapshot, p.applied.Len() > 0
+	saved, applied := p.Entries.Len() > 0 || p.Snapshot, p.Committed.Len() > 0
 	switch c.Method {
 	case raftcalls.ApplyConfChange:
-		return in.entry != nil && p.applied.has(in.entry.Index)
+		return in.entry != nil && p.Committed.has(in.entry.Index)
 	case raftcalls.StorageAppendResp:
 		return saved
 	case raftcalls.StorageApplyResp:

@@ -32,14 +32,6 @@ func (es Entries) Len() int { return int(es.indexes.Count) }
 // At returns entry number i, from 0.
 func (es Entries) At(i int) *raftpb.Entry { return es.read(es.indexes.First + uint64(i)) }
 
-// copy returns the entries as a list, nil for none.
-func (es Entries) copy() (list []raftpb.Entry) {
-	for i := range es.Len() {
-		list = append(list, *es.At(i))
-	}
-	return list
-}
-
 func (es Entries) has(index uint64) bool { return es.indexes.Has(index) }
 
 // cutSuffix cuts the last entries off, as far as they are in a range.

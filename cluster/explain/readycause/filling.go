@@ -41,13 +41,11 @@ type Part struct {
 	Unnumbered           []raftcalls.Envelope
 	Reads                int
 	Soft, Hard, Snapshot bool
-	// Entries and Committed are copies of saved and applied, for other programs. The part that a frame reads lacks them.
-	Entries, Committed []raftpb.Entry
-	saved, applied     Entries
+	Entries, Committed   Entries
 }
 
 func (p *Part) isEmpty() bool {
-	items := len(p.Messages) + len(p.Unnumbered) + p.saved.Len() + p.applied.Len() + p.Reads
+	items := len(p.Messages) + len(p.Unnumbered) + p.Entries.Len() + p.Committed.Len() + p.Reads
 	return items == 0 && !p.Soft && !p.Hard && !p.Snapshot
 }
 
@@ -125,9 +123,6 @@ func fill(h *history.Kept, end int, f Filling, left content, maxParts int) *Fill
 		if !isOlder {
 			left.takeNews(&p, f.Ready)
 		}
-		if maxParts == allParts {
-			p.Entries, p.Committed = p.saved.copy(), p.applied.copy()
-		}
 		if !p.isEmpty() {
 			f.Parts = append(f.Parts, p)
 		}
@@ -196,8 +191,8 @@ func (c *content) isEmpty() bool {
 
 // takeState moves the entries, the HardState and the snapshot that the call of p has added to p.
 func (c *content) takeState(p *Part) {
-	c.entries, p.saved = c.entries.cutSuffix(p.Call.Entries)
-	c.committed, p.applied = c.committed.cutSuffix(p.Call.Committed)
+	c.entries, p.Entries = c.entries.cutSuffix(p.Call.Entries)
+	c.committed, p.Committed = c.committed.cutSuffix(p.Call.Committed)
 	p.Hard, p.Snapshot = c.hard && p.Call.Hard, c.snapshot && p.Call.Snapshot
 	c.hard, c.snapshot = c.hard && !p.Hard, c.snapshot && !p.Snapshot
 }
@@ -226,7 +221,7 @@ func ofEntry(h *history.Kept, at int, id view.NodeID, e *raftpb.Entry) (p Part, 
 		case c.Method == raftcalls.NewRawNode:
 			return p, false
 		case c.Entries.Has(e.Index):
-			return Part{Step: step, Call: c, Entries: []raftpb.Entry{*e}, saved: entriesOf([]raftpb.Entry{*e})}, true
+			return Part{Step: step, Call: c, Entries: entriesOf([]raftpb.Entry{*e})}, true
 		}
 	}
 	return p, false

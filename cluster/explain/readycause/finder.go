@@ -160,9 +160,9 @@ func (f Finder) EntryOfReady(id view.NodeID, rd *view.Ready, field string, index
 	}
 	filling.Parts = slices.DeleteFunc(filling.Parts, func(p Part) bool {
 		if view.ReadyPart(field) == view.PartEntries {
-			return !p.saved.has(index)
+			return !p.Entries.has(index)
 		}
-		return !p.applied.has(index)
+		return !p.Committed.has(index)
 	})
 	return f.notesOfFilling(filling, view.ReadyPart(field))
 }

@@ -32,7 +32,7 @@ func replayAfter(h *history.Kept, p *Part) *view.Replay {
 
 // repeats reports whether the first entry that a call has added to CommittedEntries comes again.
 func repeats(r *view.Replay, p *Part) bool {
-	return r != nil && p.applied.Len() > 0 && p.applied.At(0).Index <= r.Applied
+	return r != nil && p.Committed.Len() > 0 && p.Committed.At(0).Index <= r.Applied
 }
 
 // sayReplay says which of a call's committed entries come again, and why. It returns nil if none does.
@@ -41,8 +41,8 @@ func sayReplay(h *history.Kept, p *Part) []say.Sayer {
 	if !repeats(r, p) {
 		return nil
 	}
-	first := p.applied.At(0).Index
-	last := min(r.Applied, first+uint64(p.applied.Len())-1)
+	first := p.Committed.At(0).Index
+	last := min(r.Applied, first+uint64(p.Committed.Len())-1)
 	if r.KeepsStore {
 		return []say.Sayer{say.New("the entries up to index %d come again, because Config.Applied is %d; the store of %v has them, so the loop must skip them; raft has the store's ConfState from InitialState", last, r.ConfigApplied, id)}
 	}
@@ -51,7 +51,7 @@ func sayReplay(h *history.Kept, p *Part) []say.Sayer {
 		say.New("a store on disk must save its applied index and skip them; it must first load raft's snapshot if that is newer, and InitialState must then return the store's ConfState"),
 	}
 	for i := range int(last + 1 - first) {
-		if e := p.applied.At(i); e.Type != raftpb.EntryNormal {
+		if e := p.Committed.At(i); e.Type != raftpb.EntryNormal {
 			return append(lines, say.New("%v must call ApplyConfChange again from %d/%d on: raft has only the members of the last snapshot, if there is one", id, e.Term, e.Index))
 		}
 	}

@@ -89,11 +89,11 @@ func sayAdded(p *Part) say.Sayer {
 			all = append(all, field)
 		}
 	}
-	if p.saved.Len() > 0 {
-		all = append(all, sayEntries(view.PartEntries, p.saved))
+	if p.Entries.Len() > 0 {
+		all = append(all, sayEntries(view.PartEntries, p.Entries))
 	}
-	if p.applied.Len() > 0 {
-		all = append(all, sayEntries(view.PartCommittedEntries, p.applied))
+	if p.Committed.Len() > 0 {
+		all = append(all, sayEntries(view.PartCommittedEntries, p.Committed))
 	}
 	for _, m := range p.Messages {
 		all = append(all, sayMessage(m))
@@ -123,9 +123,9 @@ func (p *Part) fills(field view.ReadyPart) bool {
 	case view.PartReadStates:
 		return p.Reads > 0
 	case view.PartEntries:
-		return p.saved.Len() > 0
+		return p.Entries.Len() > 0
 	case view.PartCommittedEntries:
-		return p.applied.Len() > 0
+		return p.Committed.Len() > 0
 	case view.PartMessages:
 		return len(p.Messages) > 0 || slices.ContainsFunc(p.Unnumbered, func(e raftcalls.Envelope) bool { return e.To != p.Call.Node })
 	}

@@ -136,7 +136,7 @@ func (q *queues) compare(l *cluster.Lab, step int) {
 	messages, entries, committed := len(f.Ready.Messages)+len(f.Ready.PeerResponses())+len(f.Ready.OwnResponses()), len(f.Ready.Entries), len(f.Ready.CommittedEntries)
 	counts := map[raftcalls.Envelope]int{}
 	for _, p := range f.Parts {
-		messages, entries, committed = messages-len(p.Messages), entries-len(p.Entries), committed-len(p.Committed)
+		messages, entries, committed = messages-len(p.Messages), entries-p.Entries.Len(), committed-p.Committed.Len()
 		for _, m := range p.Messages {
 			e := raftcalls.Envelope{Type: m.Type, To: m.To}
 			counts[e]++
@@ -145,7 +145,8 @@ func (q *queues) compare(l *cluster.Lab, step int) {
 				q.t.Errorf("seed %d: message #%d of step %d has the chain %+v", q.seed, m.ID, p.Step, c)
 			}
 		}
-		for _, e := range p.Entries {
+		for i := range p.Entries.Len() {
+			e := p.Entries.At(i)
 			q.expect(item{node: s.Node, term: e.Term, index: e.Index}, p.Step)
 		}
 	}

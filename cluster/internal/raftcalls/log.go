@@ -10,8 +10,6 @@ import (
 type Log struct {
 	// Trace asks for the stacks of one step, nil for none. It must be set before the first node starts.
 	Trace *Trace
-	// QueuedEntries counts the entries in the messages that the calls have queued. Only other programs read it.
-	QueuedEntries int
 
 	step   int
 	calls  []Call
@@ -32,7 +30,7 @@ func (l *Log) EndStep() (calls []Call) {
 	if l.matters {
 		calls = l.calls
 	}
-	l.step, l.calls, l.matters, l.QueuedEntries = l.step+1, l.calls[:0], false, 0
+	l.step, l.calls, l.matters = l.step+1, l.calls[:0], false
 	return calls
 }
 

@@ -30,8 +30,6 @@ type boundary struct {
 	traced *raftcalls.Traced
 	// envelopes is a buffer.
 	envelopes []byte
-	// queuedEntries counts the entries in the messages of the current call.
-	queuedEntries int
 }
 
 // queues reads what a version of raft has collected for the next Ready.
@@ -39,8 +37,8 @@ type queues interface {
 	mark() mark
 	// appended returns the entries that raft has appended since the last call of this method.
 	appended() raftcalls.Range
-	// queuedSince appends the envelopes of the messages after a mark to a list, and counts their entries.
-	queuedSince(m *mark, list []byte) (_ []byte, entries int)
+	// queuedSince appends the envelopes of the messages after a mark to a list.
+	queuedSince(m *mark, list []byte) []byte
 }
 
 // mark says how far raft has filled the next Ready.
@@ -89,8 +87,7 @@ func (b *boundary) leave() {
 	if b.traced != nil {
 		b.endTrace()
 	}
-	b.calls.QueuedEntries += b.queuedEntries
-	b.call, b.queuedEntries = raftcalls.Call{Node: b.call.Node}, 0
+	b.call = raftcalls.Call{Node: b.call.Node}
 }
 
 // queued returns the messages that the current call has queued so far.
@@ -98,7 +95,7 @@ func (b *boundary) queued() raftcalls.Envelopes {
 	if b.queues == nil || b.call.Method == raftcalls.Ready { // Ready empties the queues
 		return ""
 	}
-	b.envelopes, b.queuedEntries = b.queues.queuedSince(&b.before, b.envelopes[:0])
+	b.envelopes = b.queues.queuedSince(&b.before, b.envelopes[:0])
 	return raftcalls.Envelopes(b.envelopes)
 }
 

@@ -9,7 +9,6 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/raftcalls"
 	"raftviz/cluster/view"
 )
 
@@ -131,32 +130,4 @@ func TestInternalsOfReads(t *testing.T) {
 			t.Errorf("the confirmed reads are %+v, want %+v", got, want)
 		}
 	})
-}
-
-func TestTheLogOfCallsCountsTheEntriesOfQueuedMessages(t *testing.T) {
-	for _, version := range view.AllVersions() {
-		var calls raftcalls.Log
-		storage := raft.NewMemoryStorage()
-		c := raft.Config{
-			ID: 1, ElectionTick: 10, HeartbeatTick: 1, Storage: storage, MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 256,
-			Logger: &raft.DefaultLogger{Logger: log.New(t.Output(), "", 0)},
-		}
-		rn, err := New(Config{Version: version, Raft: c, SentStorage: storage, Calls: &calls, Log: func() *view.Log { return nil }})
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, m := range []raftpb.Message{
-			{Type: raftpb.MsgHeartbeat, From: 2, To: 1, Term: 1},
-			{Type: raftpb.MsgProp, From: 1, Entries: make([]raftpb.Entry, 3)}, // a follower forwards it
-		} {
-			if err := rn.Step(m); err != nil {
-				t.Fatal(err)
-			}
-		}
-		during := calls.QueuedEntries
-		calls.EndStep()
-		if during != 3 || calls.QueuedEntries != 0 {
-			t.Errorf("%v: %d entries in the step and %d after it, want 3 and 0", version, during, calls.QueuedEntries)
-		}
-	}
 }

@@ -282,9 +282,9 @@ func (r *Mirror) appended() raftcalls.Range {
 	return newSuffix(nil, r.state.NewEntries, func(e *raftpb.Entry) (uint64, uint64) { return e.Term, e.Index })
 }
 
-func (r *Mirror) queuedSince(since *mark, list []byte) (_ []byte, entries int) {
+func (r *Mirror) queuedSince(since *mark, list []byte) []byte {
 	for _, m := range slices.Concat(r.messages[since.messages:], r.responses[since.responses:]) {
 		list = raftcalls.Envelope{Type: raftpb.MessageType(m.Type), To: view.NodeID(m.To)}.Append(list)
 	}
-	return list, 0 // the entries are in the memory of the program
+	return list
 }
