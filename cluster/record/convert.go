@@ -126,7 +126,7 @@ func changed(before, after *view.View) []Node {
 // EventOf converts an event. The result has only the number or the position of the event's Subject.
 func EventOf(e view.Event) Event {
 	out := EventWithoutText(e)
-	out.Text = e.JSONText()
+	out.Text = e.String()
 	return out
 }
 

@@ -53,7 +53,7 @@ const (
 	StartAlone                  // the same, but as the only member of a new cluster
 	StartRecorded               // a start of another program, which may have no files
 
-	// These are the starts of a stepped program. JSON has them as StartRecorded.
+	// These are the starts of a stepped program.
 
 	StartByStartNode   // it has called raft.StartNode
 	StartByRestartNode // it has called raft.RestartNode

@@ -72,14 +72,12 @@ func namesStartsAndUnheardCommits(s *screen) {
 		}
 		return true
 	})
-	for now, released := range map[string]string{
-		"n1 started with StartNode":                        "n1 started from its Storage; last index 1",
-		"n2 started with RestartNode and an empty Storage": "n2 started from its Storage; last index 0",
-		"n2 started from its Storage, with RestartNode":    "n2 started from its Storage; last index 4",
-		"had its answer, and hears nothing more":           "is acknowledged: n1 has finished the Ready that commits it",
+	for _, want := range []string{
+		"n1 started with StartNode", "n2 started with RestartNode and an empty Storage",
+		"n2 started from its Storage, with RestartNode", "had its answer, and hears nothing more",
 	} {
-		if !strings.Contains(read, now) || !strings.Contains(inJSON, released) {
-			s.T.Errorf("want %q, and %q in JSON:\n%s", now, released, read)
+		if !strings.Contains(read, want) || !strings.Contains(inJSON, want) {
+			s.T.Errorf("want %q in the events and in their JSON:\n%s\n%s", want, read, inJSON)
 		}
 	}
 }
