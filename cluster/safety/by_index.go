@@ -1,6 +1,12 @@
 package safety
 
-// byIndex maps the indices of a log to values that are not zero. Consecutive indices share a page. A map with
+import (
+	"iter"
+	"maps"
+	"slices"
+)
+
+// byIndex maps the indices of a log, or the IDs of requests, to values that are not zero. Consecutive indices share a page. A map with
 // a key for each index costs a busy cluster a cache miss for each entry and check.
 //
 // It has no methods, because Go would compile them again in each package that uses a Lab.
@@ -21,6 +27,20 @@ func lookUp[T comparable](b byIndex[T], index uint64) (T, bool) {
 	var zero T
 	value := valueAt(b, index)
 	return value, value != zero
+}
+
+// valuesOf returns the values in the order of their indices.
+func valuesOf[T comparable](b byIndex[T]) iter.Seq[T] {
+	return func(yield func(T) bool) {
+		var zero T
+		for _, number := range slices.Sorted(maps.Keys(b)) {
+			for _, value := range b[number] {
+				if value != zero && !yield(value) {
+					return
+				}
+			}
+		}
+	}
 }
 
 func setAt[T comparable](b byIndex[T], index uint64, value T) {

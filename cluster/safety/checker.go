@@ -49,7 +49,7 @@ func New() *Checker {
 		completeness: leaderCompleteness{commits: byIndex[commit]{}, missed: byIndex[commit]{}},
 		machines:     stateMachineSafety{entries: byIndex[applied]{}, contents: map[uint64]content{}, configs: byIndex[configured]{}, machines: map[view.NodeID]*machine{}},
 		durability:   durability{acks: byIndex[ack]{}},
-		clients:      linearizability{operations: map[uint64]*operation{}},
+		clients:      linearizability{operations: byIndex[*operation]{}},
 		recording:    recording{votes: map[voteKey]vote{}, saved: map[view.NodeID][]saved{}, reported: map[reportKey]bool{}},
 	}
 }

@@ -98,12 +98,13 @@ func (p *linearizability) forget(oldest *view.Step) {
 		}
 	}
 	p.logs = slices.DeleteFunc(p.logs, func(l *view.Log) bool { return l.Last() <= p.applied })
-	for id, o := range p.operations {
+	for o := range valuesOf(p.operations) {
 		p.removeIncluded(o)
-		if o.answered == 0 && o.request.Step < oldest.Step {
-			delete(p.operations, id)
-		}
 	}
+	forgetIndices(p.operations, func(id uint64) bool {
+		o := valueAt(p.operations, id)
+		return o != nil && o.answered == 0 && o.request.Step < oldest.Step
+	})
 }
 
 // needsEntry reports whether unlistedPuts needs the entry that was applied at an index.
@@ -111,14 +112,12 @@ func (p *linearizability) needsEntry(index uint64) bool { return p.forgets && in
 
 // unlistedPuts returns the puts without an operation that were applied after p.content, in the order of the log.
 func (p *linearizability) unlistedPuts(entries byIndex[applied]) (puts []kv.Put) {
-	for _, page := range slices.Sorted(maps.Keys(entries)) {
-		for _, a := range entries[page] {
-			if a.entry == nil || !p.needsEntry(a.entry.Index) {
-				continue
-			}
-			if put, err := kv.Decode(a.entry.Data); err == nil && p.operations[put.ID] == nil {
-				puts = append(puts, put)
-			}
+	for a := range valuesOf(entries) {
+		if a.entry == nil || !p.needsEntry(a.entry.Index) {
+			continue
+		}
+		if put, err := kv.Decode(a.entry.Data); err == nil && valueAt(p.operations, put.ID) == nil {
+			puts = append(puts, put)
 		}
 	}
 	return puts
@@ -132,6 +131,6 @@ func (p *linearizability) removeIncluded(o *operation) {
 	case o.repeats != nil:
 		*o = operation{request: o.request, repeats: o.repeats}
 	default:
-		delete(p.operations, o.request.ID)
+		deleteAt(p.operations, o.request.ID)
 	}
 }

@@ -2,7 +2,6 @@ package safety
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -18,9 +17,8 @@ import (
 //
 // In each step, only the requests and answers are recorded. Checker.Linearizable checks them.
 type linearizability struct {
-	// operations has the operations by the ID of the request. last is the newest ID.
-	operations map[uint64]*operation
-	last       uint64
+	// operations has the operations by the ID of the request.
+	operations byIndex[*operation]
 
 	// content is the content with which the registers begin: a node's store after it had applied
 	// the entries up to index `applied`. At first, it is the newest store when the cluster started.
@@ -45,9 +43,6 @@ type operation struct {
 	// index is the index of a put's entry. For a read, it is the last index that the node had
 	// applied when it answered. It is 0 before the answer.
 	index uint64
-	// void is set if the operation will get no answer and changes nothing: an abandoned read, or a
-	// request that raft refused.
-	void bool
 	// term is the term of the node when it answered.
 	term uint64
 	// repeats is set on a put whose entry may come into the log more than once.
@@ -71,23 +66,13 @@ func (p *linearizability) event(c *Checker, e *view.Event) {
 	switch e.Kind {
 	case view.Proposed:
 		r := e.Subject.(*view.Request)
-		p.operations[r.ID] = &operation{request: r}
-		p.last = r.ID
+		o := &operation{request: r}
+		setAt(p.operations, r.ID, o)
 		if r.Kind == view.ReadRequest {
-			p.operations[r.ID].readReached(c, r.Node)
+			o.readReached(c, r.Node)
 		}
 	case view.Delivered:
 		p.delivered(c, e.Subject.(*view.Message))
-	case view.Refused:
-		// raft refuses all requests of a step together. It also refuses proposals that are not from clients.
-		for o := p.operations[p.last]; o != nil && o.request.Step == c.now.Step && o.request.Node == e.Node; o = p.operations[o.request.ID-1] {
-			o.void = true
-		}
-	case view.Abandoned:
-		// A put may still take effect.
-		if r := e.Subject.(*view.Request); r.Kind == view.ReadRequest && p.operations[r.ID] != nil {
-			p.operations[r.ID].void = true
-		}
 	case view.Duplicated:
 		p.duplicated(e.Subject.(*view.Message))
 	case view.Acknowledged:
@@ -95,7 +80,7 @@ func (p *linearizability) event(c *Checker, e *view.Event) {
 		if r.Kind == view.ReadRequest {
 			index = c.machines.machine(r.Node).last
 		}
-		if o := p.operations[r.ID]; o != nil && c.now.Node(r.Node) != nil {
+		if o := valueAt(p.operations, r.ID); o != nil && c.now.Node(r.Node) != nil {
 			o.term = c.now.Node(r.Node).Term
 		}
 		p.answered(c.now.Step, index, r)
@@ -104,10 +89,10 @@ func (p *linearizability) event(c *Checker, e *view.Event) {
 
 // answered records the answer to request r. index is the operation's index.
 func (p *linearizability) answered(step int, index uint64, r *view.Request) {
-	o := p.operations[r.ID]
+	o := valueAt(p.operations, r.ID)
 	if o == nil {
 		o = &operation{}
-		p.operations[r.ID] = o
+		setAt(p.operations, r.ID, o)
 	}
 	o.request, o.answered, o.index = r, step, index
 	p.removeIncluded(o)
@@ -121,7 +106,7 @@ func (p *linearizability) duplicated(m *view.Message) {
 	}
 	for i := range m.Entries {
 		put, err := kv.Decode(m.Entries[i].Data)
-		if o := p.operations[put.ID]; err == nil && o != nil && o.repeats == nil {
+		if o := valueAt(p.operations, put.ID); err == nil && o != nil && o.repeats == nil {
 			o.repeats, p.duplicates = &repeats{}, true
 		}
 	}
@@ -137,7 +122,7 @@ func (c *Checker) WithLeaseReads(on bool) *Checker {
 // Operations returns the number of puts and linearizable reads that clients had requested up to
 // step `at`. It does not count those that Forget has removed.
 func (c *Checker) Operations(at int) (count int) {
-	for _, o := range c.clients.operations {
+	for o := range valuesOf(c.clients.operations) {
 		if o.request.Step <= at {
 			count++
 		}
@@ -176,8 +161,8 @@ func (c *Checker) WrongReads(at int) []WrongRead {
 
 // Puts returns the puts that clients had made up to step `at`, in the order of their requests.
 func (c *Checker) Puts(at int) (puts []*view.Request) {
-	for _, id := range slices.Sorted(maps.Keys(c.clients.operations)) {
-		if r := c.clients.operations[id].request; r.Kind == view.PutRequest && r.Step <= at {
+	for o := range valuesOf(c.clients.operations) {
+		if r := o.request; r.Kind == view.PutRequest && r.Step <= at {
 			puts = append(puts, r)
 		}
 	}
@@ -190,8 +175,7 @@ func (c *Checker) Puts(at int) (puts []*view.Request) {
 func (p *linearizability) registers(at int, unlisted []kv.Put) []*register {
 	var list []*register
 	byKey := map[string]*register{}
-	for _, id := range slices.Sorted(maps.Keys(p.operations)) {
-		o := p.operations[id]
+	for o := range valuesOf(p.operations) {
 		if o.request.Step > at {
 			break
 		}

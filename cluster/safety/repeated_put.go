@@ -35,7 +35,7 @@ func (p *linearizability) findRepeats(was *view.View, s *view.Step) {
 			old, _ = was.Node(e.Node).KV.Get(put.Key)
 		}
 		written[put.Key] = put.Val
-		if o := p.operations[put.ID]; o != nil && o.repeats != nil {
+		if o := valueAt(p.operations, put.ID); o != nil && o.repeats != nil {
 			o.repeats.applied(s.View.Node(e.Node).Log, entry, old != put.Val)
 		}
 	}

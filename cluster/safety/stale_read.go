@@ -1,7 +1,6 @@
 package safety
 
 import (
-	"maps"
 	"slices"
 	"strconv"
 
@@ -94,7 +93,7 @@ func (p *linearizability) readOf(m *view.Message) *operation {
 	if err != nil {
 		return nil
 	}
-	return p.operations[id]
+	return valueAt(p.operations, id)
 }
 
 // causeOfStaleRead says why a leader has answered a read that misses the operation newer. It returns nil if the
@@ -137,8 +136,7 @@ type oldAnswer struct {
 // oldConfirmation returns an answer of the quorum that confirmed a read in round own, if the follower had got the
 // heartbeat before the client sent the read. It returns nil if newer heartbeats have confirmed the read.
 func (p *linearizability) oldConfirmation(read *operation, own *round) (found *oldAnswer) {
-	for _, id := range slices.Sorted(maps.Keys(p.operations)) {
-		other := p.operations[id]
+	for other := range valuesOf(p.operations) {
 		for i, r := range other.rounds {
 			if r.leader != own.leader || r.term != own.term || r.step < own.step {
 				continue
