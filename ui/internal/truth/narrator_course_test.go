@@ -163,6 +163,10 @@ func narratorMemberChecks() checks {
 	}
 	return checks{
 		"%v has the entry %q, and has not applied it yet.": fact(func(s *statement) bool { return s.unappliedChange(s.node(0), 1) != nil }),
+		"%v has the entry %q, although that node is a voter already.": fact(func(s *statement) bool {
+			isNamed := func(id view.NodeID) bool { return s.text(1) == "add "+id.String() }
+			return s.unappliedChange(s.node(0), 1) != nil && slices.ContainsFunc(s.node(0).Config.Voters, isNamed)
+		}),
 		"%v has the entry %q. The change takes effect when the entry is committed and applied.": fact(func(s *statement) bool {
 			e := s.unappliedChange(s.node(0), 1)
 			return e != nil && !s.isCommittedEntry(e)

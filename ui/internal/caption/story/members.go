@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
 	"raftviz/cluster/explain/moment"
 	"raftviz/cluster/explain/notation"
 	"raftviz/cluster/nodefacts"
@@ -41,13 +43,16 @@ func (t *teller) change() Line {
 // pendingChange tells about the change at an index of the leader's log, which the leader has not applied.
 func (t *teller) pendingChange(index uint64) Line {
 	e, l := t.lead.Log.Entry(index), Line{began: t.at}
-	if _, err := view.DecodeConfChange(e); err != nil {
+	cc, err := view.DecodeConfChange(e)
+	if err != nil {
 		return l
 	}
 	change, takesEffect := notation.Writer{}.SayContent(e), t.foreseeable && nodefacts.CanApply(t.lead.Config, e)
 	switch {
 	case !seesApplying(t.lead):
 		l.Text = say.New("%v has the entry %q in its log.", t.lead.ID, change)
+	case addsVoterAgain(t.lead.Config, cc):
+		l.Text = say.New("%v has the entry %q, although that node is a voter already.", t.lead.ID, change)
 	case takesEffect && !t.committed(index):
 		l.Text = say.New("%v has the entry %q. The change takes effect when the entry is committed and applied.", t.lead.ID, change)
 	case takesEffect && t.savedByMajority(index):
@@ -57,6 +62,12 @@ func (t *teller) pendingChange(index uint64) Line {
 		l.Text = say.New("%v has the entry %q, and has not applied it yet.", t.lead.ID, change)
 	}
 	return l
+}
+
+// addsVoterAgain reports whether a change only adds a node that votes already. raft accepts it.
+func addsVoterAgain(c *view.Config, cc raftpb.ConfChangeI) bool {
+	single, isSingle := cc.AsV1()
+	return isSingle && single.Type == raftpb.ConfChangeAddNode && slices.Contains(c.Voters, view.NodeID(single.NodeID))
 }
 
 // skippedChange tells about the newest committed change that a node has not applied. Each node skips it, also again after a

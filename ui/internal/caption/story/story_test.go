@@ -76,6 +76,7 @@ func TestStoryOfUnusualRuns(t *testing.T) {
 		"all nodes restart":                    elected + "crash 1;crash 2;crash 3;restart 1;restart 2;restart 3;step",
 		"a member leaves in two steps":         elected + "change -3 explicit;run 3;leave-joint;run 3",
 		"a voter becomes a learner":            elected + "change ~3 explicit;run 3;leave-joint;run 3;promote 3;run 3",
+		"a voter is added again":               elected + "add 2;settle",
 		"both followers are stalled":           elected + "stall 2 1000;stall 3 1000;put x 1;run 2",
 		"the others have higher terms":         elected + "partition 1 | 2 | 3;run 30;heal;put x 1 via 1;run 60",
 		"the leader hands over":                elected + "transfer 2;settle",
