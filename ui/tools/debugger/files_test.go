@@ -319,3 +319,28 @@ func seesAllViews(s *tester) {
 		}
 	}
 }
+
+// BenchmarkFiles draws view 7 of a program. "back" lasts from the key for the step before until its files are drawn.
+func BenchmarkFiles(b *testing.B) {
+	node := buildSmallNode(b)
+	for _, puts := range []int{100, 1000} {
+		s := node.open(b, "until leader != 0")
+		for i := range puts {
+			s.Do(fmt.Sprintf("put k%d 1", i), "settle")
+		}
+		s.Resize(200, 60)
+		s.Press("7")
+		b.Run(fmt.Sprint("frame/puts=", puts), func(b *testing.B) {
+			for b.Loop() {
+				s.M.View()
+			}
+		})
+		b.Run(fmt.Sprint("back/puts=", puts), func(b *testing.B) {
+			for b.Loop() {
+				s.Press("left")
+				s.M.View()
+			}
+		})
+		s.Shows(".wal")
+	}
+}
