@@ -52,14 +52,13 @@ func (b *Bug) Script(foundBy, runBy string) string {
 }
 
 // claim marks keys as known. It returns false, and marks nothing, if one of them is known already.
-func (s *search) claim(keys ...string) (areNew bool) {
-	s.locked(func() error {
-		areNew = !slices.ContainsFunc(keys, func(key string) bool { return s.known[key] })
-		for _, key := range keys {
-			s.known[key] = s.known[key] || areNew
-		}
-		return nil
-	})
+func (s *search) claim(keys ...string) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	areNew := !slices.ContainsFunc(keys, func(key string) bool { return s.known[key] })
+	for _, key := range keys {
+		s.known[key] = s.known[key] || areNew
+	}
 	return areNew
 }
 
@@ -106,29 +105,25 @@ func (s *search) pursueHiddenBreach(f *finding) {
 }
 
 // knows reports whether a key is claimed.
-func (s *search) knows(key string) (isKnown bool) {
-	s.locked(func() error {
-		isKnown = s.known[key]
-		return nil
-	})
-	return isKnown
+func (s *search) knows(key string) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.known[key]
 }
 
 // release undoes claim.
 func (s *search) release(keys ...string) {
-	s.locked(func() error {
-		for _, key := range keys {
-			delete(s.known, key)
-		}
-		return nil
-	})
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, key := range keys {
+		delete(s.known, key)
+	}
 }
 
 func (s *search) countShortening(change int) {
-	s.locked(func() error {
-		s.result.Shortening += change
-		return nil
-	})
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.result.Shortening += change
 }
 
 func (s *search) shrink(f *finding) *finding {
@@ -192,10 +187,9 @@ func (s *search) replayed(f *finding) *Bug {
 	b.Replays, b.Repeated = replays, len(slices.DeleteFunc(repeated[:], func(is bool) bool { return !is }))
 	needsPatience := f.kind == stuckLoop || f.kind == wrongStore
 	if b.Repeated == 0 && needsPatience && f.lab.Program() != s.patient {
-		s.locked(func() error {
-			s.hasty = s.patient
-			return nil
-		})
+		s.mu.Lock()
+		s.hasty = s.patient
+		s.mu.Unlock()
 		return nil
 	}
 	b.addDoubt(f.steps - 1)

@@ -115,12 +115,10 @@ func (s *search) fail(err error) { s.locked(func() error { return err }) }
 
 func (s *search) worked() { s.locked(func() error { return s.Worked(s.result) }) }
 
-func (s *search) criteria() (c criteria) {
-	s.locked(func() error {
-		c = criteria{program: s.hasty, safety: s.Safety}
-		return nil
-	})
-	return c
+func (s *search) criteria() criteria {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return criteria{program: s.hasty, safety: s.Safety}
 }
 
 // work makes runs until the search needs no more.
@@ -149,11 +147,10 @@ func (s *search) nextSeed() (seed uint64, isWanted bool) {
 		return 0, false
 	default:
 	}
-	s.locked(func() error {
-		seed, isWanted = s.Seed+uint64(s.started), s.ctx.Err() == nil && (s.Seeds == 0 || s.started < s.Seeds)
-		s.started++
-		return nil
-	})
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	seed, isWanted = s.Seed+uint64(s.started), s.ctx.Err() == nil && (s.Seeds == 0 || s.started < s.Seeds)
+	s.started++
 	return seed, isWanted
 }
 
