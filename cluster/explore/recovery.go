@@ -118,14 +118,9 @@ func (g goal) hasProbe(n *view.Node) bool {
 // lacking returns the first member that has not applied the put, 0 for none. The members are those of the node that has
 // applied most. A node that has applied its removal or has failed is no member.
 func (g goal) lacking(v *view.View) view.NodeID {
-	newest := v.Nodes[0]
+	members := engine.NewestMembers(v)
 	for _, n := range v.Nodes {
-		if n.Applied > newest.Applied {
-			newest = n
-		}
-	}
-	for _, n := range v.Nodes {
-		isMember := newest.Config.Has(n.ID) && !n.Removed && !hasFailed(n)
+		isMember := members.Has(n.ID) && !n.Removed && !hasFailed(n)
 		if isMember && !g.hasProbe(n) {
 			return n.ID
 		}

@@ -159,7 +159,7 @@ func (r *programRun) restartOneOrAll() view.NodeID {
 	one := r.anyMember()
 	victims := []view.NodeID{one}
 	if r.chance.OneIn(3) {
-		victims = slices.Clone(newestMembers(r.lab.View()).Voters)
+		victims = slices.Clone(engine.NewestMembers(r.lab.View()).Voters)
 	}
 	for _, id := range victims {
 		r.do("crash %d", id)
@@ -401,7 +401,7 @@ func (r *programRun) changeMember() {
 		r.do("add %d", r.anyMember())
 	case choice == 1 && v.Node(view.MaxNodes) == nil:
 		r.do("http DELETE /%d", view.MaxNodes)
-	case choice >= 6 && isSettled && len(newestMembers(v).Voters) >= minVotersForRemoval:
+	case choice >= 6 && isSettled && len(engine.NewestMembers(v).Voters) >= minVotersForRemoval:
 		r.do("remove %d", r.anyMember())
 	case hasRoom:
 		r.do("add %d", engine.NewNode(r.chance, r.lab))

@@ -1,7 +1,6 @@
 package programsearch
 
 import (
-	"cmp"
 	"errors"
 	"slices"
 
@@ -92,17 +91,12 @@ func hasLateMessage(v *view.View) bool {
 	return slices.ContainsFunc(v.Messages, func(m view.InFlight) bool { return int(m.Due) > v.Tick })
 }
 
-// newestMembers returns the configuration of the node that has applied the most entries.
-func newestMembers(v *view.View) *view.Config {
-	return slices.MaxFunc(v.Nodes, func(a, b *view.Node) int { return cmp.Compare(a.Applied, b.Applied) }).Config
-}
-
 // downMembers returns the members that do not run in a view of a lab, also those that have never started. The running nodes
 // need not know the members, so a node counts until the steps show its removal.
 func downMembers(l *cluster.Lab, v *view.View) []view.NodeID {
 	past := whycause.At(l.Kept(), v.Step)
 	down := v.Where(func(n *view.Node) bool { return !n.Up && !n.Removed && !past.IsUnwanted(n) })
-	for _, id := range newestMembers(v).Voters {
+	for _, id := range engine.NewestMembers(v).Voters {
 		if n := v.Node(id); (n == nil || !n.Up) && !slices.Contains(down, id) {
 			down = append(down, id)
 		}
@@ -112,7 +106,7 @@ func downMembers(l *cluster.Lab, v *view.View) []view.NodeID {
 
 // formerMembers returns the nodes that still run after their removal. Raft lets them disturb the others.
 func formerMembers(v *view.View) []view.NodeID {
-	members := newestMembers(v)
+	members := engine.NewestMembers(v)
 	return v.Where(func(n *view.Node) bool { return n.Up && !members.Has(n.ID) && (n.Removed || n.Config.Has(n.ID)) })
 }
 
@@ -131,7 +125,7 @@ func isHealthy(l *cluster.Lab) bool {
 // There must have been no fault in that time. If sender is not 0, only its messages count.
 func lastGap(l *cluster.Lab, ticks int, sender view.NodeID) *say.Text {
 	now := l.View()
-	members := newestMembers(now)
+	members := engine.NewestMembers(now)
 	for step := now.Step; step > 0 && l.Step(step).Tick > now.Tick-ticks; step-- {
 		for _, e := range l.Step(step).Events {
 			m, isMessage := e.Subject.(*view.Message)

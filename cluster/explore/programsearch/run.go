@@ -197,7 +197,7 @@ func (r *programRun) restartLater() {
 
 // anyMember returns a member that is up and is none of some nodes, 0 if there is none.
 func (r *programRun) anyMember(except ...view.NodeID) view.NodeID {
-	members := newestMembers(r.lab.View())
+	members := engine.NewestMembers(r.lab.View())
 	return r.anyNode(func(n *view.Node) bool { return n.Up && members.Has(n.ID) && !slices.Contains(except, n.ID) })
 }
 

@@ -36,7 +36,7 @@ func wasRemoved(l *cluster.Lab, v *view.View, n *view.Node) bool {
 	_, removal := l.Kept().Last(v.Step, func(_ int, e *view.Event) bool {
 		return e.Kind == view.ConfigChanged && nodefacts.Removes(e.Subject.(*raftpb.Entry), n.ID)
 	})
-	return removal != nil && !newestMembers(v).Has(n.ID)
+	return removal != nil && !engine.NewestMembers(v).Has(n.ID)
 }
 
 func hasPanickedAfterStart(l *cluster.Lab, v *view.View, id view.NodeID) bool {

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"slices"
 
 	"raftviz/cluster"
@@ -68,3 +69,8 @@ func QuorumLost(v *view.View) bool {
 // RecoveryTimeouts is the number of election timeouts in which a cluster must recover. Correct clusters have needed up
 // to 14, because votes were split, or because removed nodes went on to campaign.
 const RecoveryTimeouts = 30
+
+// NewestMembers returns the configuration of the node that has applied the most entries.
+func NewestMembers(v *view.View) *view.Config {
+	return slices.MaxFunc(v.Nodes, func(a, b *view.Node) int { return cmp.Compare(a.Applied, b.Applied) }).Config
+}
