@@ -135,7 +135,7 @@ func TestUnknownLinesOfRaftAreRead(t *testing.T) {
 		if err := logforms.Save(dir, map[string][]byte{"a.log": []byte(log)}); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := logs.Read(t.Context(), filepath.Join(dir, "a.log"), nil); !errors.Is(err, logs.ErrNoLog) {
+		if _, err := logs.ReadAll(t.Context(), filepath.Join(dir, "a.log"), logs.Options{}); !errors.Is(err, logs.ErrNoLog) {
 			t.Errorf("%s: got %v, want no log", log, err)
 		}
 	}

@@ -55,7 +55,7 @@ func TestTheRefusalNamesMissingTimes(t *testing.T) {
 		if err := os.WriteFile(path, []byte(line), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := logs.Read(t.Context(), path, nil); !errors.Is(err, logs.ErrNoLog) || !strings.Contains(err.Error(), want) {
+		if _, err := logs.ReadAll(t.Context(), path, logs.Options{}); !errors.Is(err, logs.ErrNoLog) || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %q", line, err, want)
 		}
 	}

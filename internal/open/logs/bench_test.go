@@ -77,7 +77,7 @@ func BenchmarkRead(b *testing.B) {
 			path := writeLarge(b, format, size)
 			b.SetBytes(size)
 			for b.Loop() {
-				log, err := Read(context.Background(), path, nil)
+				log, err := readAsOneLog(context.Background(), path)
 				if err != nil {
 					b.Fatal(err)
 				}

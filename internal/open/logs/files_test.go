@@ -132,13 +132,13 @@ func TestErrorsAreOneClearLine(t *testing.T) {
 		other:         "has no line of etcd or raft",
 		other + ".gz": "no such file or directory",
 	} {
-		if _, err := Read(context.Background(), path, nil); err == nil || !strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "\n") {
+		if _, err := readAsOneLog(context.Background(), path); err == nil || !strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "\n") {
 			t.Errorf("%s: %v", path, err)
 		}
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
-	if _, err := Read(ctx, other, nil); err != context.Canceled {
+	if _, err := readAsOneLog(ctx, other); err != context.Canceled {
 		t.Errorf("after cancel: %v", err)
 	}
 }

@@ -35,7 +35,7 @@ func FuzzRead(f *testing.F) {
 		if err := os.WriteFile(path, []byte(content), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		log, err := Read(context.Background(), path, nil)
+		log, err := readAsOneLog(context.Background(), path)
 		if err != nil {
 			return
 		}

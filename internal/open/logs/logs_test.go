@@ -49,7 +49,7 @@ func read(t testing.TB, content string) *Log {
 	if err := os.WriteFile(path, []byte(content), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	log, err := Read(context.Background(), path, nil)
+	log, err := readAsOneLog(context.Background(), path)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -167,4 +167,13 @@ func TestClockThatWasSet(t *testing.T) {
 		t.Errorf("the last messages agree with the clocks, but they are ahead by %v", ahead)
 	}
 	checkElection(t, lines)
+}
+
+// readAsOneLog reads a file without telling its hosts apart.
+func readAsOneLog(ctx context.Context, path string) (*Log, error) {
+	all, err := (&scanner{ctx: ctx}).scan(path)
+	if err != nil {
+		return nil, err
+	}
+	return all[0], nil
 }

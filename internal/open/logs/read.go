@@ -6,7 +6,6 @@ package logs
 import (
 	"bufio"
 	"bytes"
-	"context"
 	"io"
 	"os"
 	"slices"
@@ -51,20 +50,6 @@ const (
 	// dropped.
 	maxLines = 2_000_000
 )
-
-// Read reads a log file, or standard input if the path is "-". It copies standard input and unpacks files that are
-// compressed with gzip, xz, zstd or bzip2 to a temporary file. The caller must remove this file with Remove.
-//
-// Read calls progress from time to time. done is the number of bytes that it has read, and total the size of the file,
-// or 0 if it is unknown. progress can be nil. Read returns an error if the file cannot be read, or if it has no line of
-// raft or etcd. If only a part of the file can be read, Log.Problems says so.
-func Read(ctx context.Context, path string, progress func(done, total int64)) (*Log, error) {
-	all, err := (&scanner{ctx: ctx, Options: Options{Progress: progress}}).scan(path)
-	if err != nil {
-		return nil, err
-	}
-	return all[0], nil
-}
 
 // Remove removes the temporary file of a log, if it has one. After that, Text does not work for this log.
 func Remove(file *evidence.File) error {

@@ -39,14 +39,19 @@ type Options struct {
 	Name string
 	// Keep selects lines by their times. Other lines only give the IDs and names of members.
 	Keep func(time int64) bool
-	// Progress is that of Read.
+	// Progress is called from time to time. done is the number of bytes that were read, and total the size of the file,
+	// or 0 if it is unknown.
 	Progress func(done, total int64)
 	// Budget is shared by the files that are opened together.
 	Budget *unpack.Budget
 }
 
-// ReadAll is like Read, but it returns one log for each host, pod or container whose lines the file has. These logs
-// share their temporary file. A log can be without lines if Keep is set.
+// ReadAll reads a log file, or standard input if the path is "-". It copies standard input and unpacks files that are
+// compressed with gzip, xz, zstd or bzip2 to a temporary file. The caller must remove this file with Remove.
+//
+// It returns one log for each host, pod or container whose lines the file has. These logs share their temporary file.
+// A log can be without lines if Keep is set. ReadAll returns an error if the file cannot be read, or if it has no line
+// of raft or etcd. If only a part of the file can be read, Log.Problems says so.
 func ReadAll(ctx context.Context, path string, o Options) ([]*Log, error) {
 	return (&scanner{ctx: ctx, Options: o, byHost: true}).scan(path)
 }
