@@ -12,13 +12,8 @@ import (
 )
 
 // databases returns the data of the members whose whole database was read.
-func databases(e *evidence.Evidence) (all []*evidence.Data) {
-	for _, m := range e.Members {
-		if m.Data != nil && m.Data.Etcd != nil && len(m.Data.Etcd.Sums) > 0 {
-			all = append(all, m.Data)
-		}
-	}
-	return all
+func databases(e *evidence.Evidence) []*evidence.Data {
+	return dataWhere(e, func(d *evidence.Data) bool { return d.Etcd != nil && len(d.Etcd.Sums) > 0 })
 }
 
 // differingFrom returns the members whose databases differ from that of d, although neither their logs nor a

@@ -214,10 +214,8 @@ func (m *merger) memberInFileName(origin string) (found view.NodeID) {
 
 // addMembersOf adds the members of a configuration.
 func (m *merger) addMembersOf(c *view.Config) {
-	for _, ids := range [][]view.NodeID{c.Voters, c.Outgoing, c.Learners} {
-		for _, id := range ids {
-			m.member(id)
-		}
+	for _, id := range slices.Concat(c.Voters, c.Outgoing, c.Learners) {
+		m.member(id)
 	}
 }
 

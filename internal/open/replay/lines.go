@@ -269,11 +269,9 @@ func (p *player) setConfig(m *member, c *view.Config) {
 	n.Config, n.Learner = c, slices.Contains(c.Learners, n.ID)
 	m.setKnown(view.FactConfig)
 	p.setChanged(m)
-	for _, ids := range [][]view.NodeID{c.Voters, c.Outgoing, c.Learners} {
-		for _, id := range ids {
-			if p.members[id] == nil {
-				p.setChanged(p.member(id))
-			}
+	for _, id := range slices.Concat(c.Voters, c.Outgoing, c.Learners) {
+		if p.members[id] == nil {
+			p.setChanged(p.member(id))
 		}
 	}
 }
