@@ -341,6 +341,6 @@ func BenchmarkFiles(b *testing.B) {
 				s.M.View()
 			}
 		})
-		s.Shows(".wal")
+		s.Shows("in the file")
 	}
 }
