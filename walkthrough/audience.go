@@ -37,6 +37,9 @@ func (a Audience) Knows(l *Lesson, task int) bool {
 // If the solutions are withheld, no Task has one. A known task keeps the text below it, and its step runs the solution only
 // if later steps build on that. After any other task, those later steps are closed: they are empty.
 func (l *Lesson) For(a Audience) *Lesson {
+	if l.whole != nil && l.Audience.Withholds == a.Withholds && slices.Equal(l.Audience.Known, a.Known) {
+		return l // so a class shares its presenter's lesson, and the cached clicks of the slide
+	}
 	whole := l.Whole()
 	part := *whole
 	part.whole, part.Audience, part.Steps = whole, a, slices.Clone(whole.Steps)

@@ -134,3 +134,23 @@ func TestTheSourceForAnAudienceShowsTheSameLesson(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyTheSameAudienceSharesALesson(t *testing.T) {
+	t.Parallel()
+	whole := OwnLesson("en", "minority")
+	task := whole.Tasks()[0]
+	none := Audience{Withholds: true}
+	one := none.Knowing(whole, task)
+	part := whole.For(one)
+	if part.For(one) != part || part.In("en") != part {
+		t.Error("the same audience gets a copy")
+	}
+	for _, other := range []Audience{none, {Known: one.Known}} {
+		if got := part.For(other); !reflect.DeepEqual(got.Audience, other) {
+			t.Errorf("the audience %+v gets the lesson for %+v", other, got.Audience)
+		}
+	}
+	if whole.For(Audience{}) == whole {
+		t.Error("an audience gets the lesson with its notes")
+	}
+}

@@ -138,7 +138,7 @@ func FindOwn(language, name string, p *Progress) (*Course, *Lesson, error) {
 // In returns the lesson in another language. It returns the lesson itself if there is none with the same steps and the
 // same options.
 func (l *Lesson) In(language string) *Lesson {
-	if !l.own {
+	if !l.own || l.Language == language {
 		return l
 	}
 	other := OwnLesson(language, l.Name)
