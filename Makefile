@@ -183,6 +183,7 @@ bench:
 	go test ./ui/screen $(BENCH) LargeValues -benchtime 5x -timeout 30m
 	go test ./ui/screen $(BENCH) FirstFrame -benchtime 20x
 	go test ./ui/screen $(BENCH) KeyToFrame/pty -benchtime 200x
+	go test ./ui/tools/debugger $(BENCH) Files -benchtime 200x
 	go test ./internal/debug $(BENCH) . -benchtime 1x -timeout 1h
 	go test ./walkthrough $(BENCH) 'Check/^(members|all)$$' -benchtime 2x
 	go test ./internal/loopcheck $(BENCH) Verdict -benchtime 1x
