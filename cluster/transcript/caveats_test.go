@@ -18,14 +18,15 @@ func flatRun(t *testing.T, script string, f Format) string {
 }
 
 func TestAPutIsNotAcknowledgedAfterIts204(t *testing.T) {
-	const early, released = "put x 1 nowait\nsettle", "client's put x=1 (request 1) is acknowledged: n1 applied 2/5"
+	const early, acknowledged = "put x 1 nowait\nsettle", "client's put x=1 (request 1) is acknowledged: n1 applied 2/5"
 	if out := flatRun(t, early, plain); !strings.Contains(out, "has had its 204, and hears nothing more") || strings.Contains(out, "acknowledged") {
 		t.Errorf("the client hears of the commit: %s", out)
 	}
-	if out := flatRun(t, early, JSON); !strings.Contains(out, released) {
-		t.Errorf("JSON lacks %q", released)
+	out := flatRun(t, early, JSON)
+	if !strings.Contains(out, "has had its 204") || strings.Contains(out, acknowledged) || !strings.Contains(out, `"event":"acknowledged"`) {
+		t.Errorf("want the same text in JSON, and the kind acknowledged: %s", out)
 	}
-	if out := flatRun(t, "put x 1\nsettle", plain); !strings.Contains(out, released) {
+	if out := flatRun(t, "put x 1\nsettle", plain); !strings.Contains(out, acknowledged) {
 		t.Errorf("a client that waits gets no acknowledgement: %s", out)
 	}
 	if out := flatRun(t, "put y 2\n"+early, plain); !strings.Contains(out, "2 requests of clients are done; 1 had got the answer before") {
