@@ -10,7 +10,6 @@ package grid
 
 import (
 	"slices"
-	"sync"
 	"unicode"
 )
 
@@ -45,26 +44,7 @@ func (g *Grid) Overflow() Rect { return g.overflow }
 // New returns a blank grid of w by h cells.
 func New(w, h int) *Grid {
 	w, h = max(w, 0), max(h, 0)
-	var cells []cell
-	if old, _ := freeCells.Get().(*[]cell); old != nil {
-		cells = (*old)[:0]
-	}
-	cells = slices.Grow(cells, w*h)[:w*h]
-	for i := range cells {
-		cells[i] = cell{r: ' '}
-	}
-	return &Grid{w: w, h: h, cells: cells}
-}
-
-// freeCells has the cells of released grids. Fresh memory for them takes a fifth of the time of a simple frame.
-var freeCells sync.Pool
-
-// RenderAndRelease is Render, but then gives the memory of g to a later grid. g becomes empty, and results of Rows invalid.
-func (g *Grid) RenderAndRelease(p *Palette) string {
-	text := g.Render(p)
-	freeCells.Put(new(g.cells))
-	*g = Grid{}
-	return text
+	return &Grid{w: w, h: h, cells: slices.Repeat([]cell{{r: ' '}}, w*h)}
 }
 
 // Canvas returns a canvas of the whole grid.

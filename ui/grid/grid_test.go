@@ -251,18 +251,3 @@ func TestACanvasHasNoNegativeSize(t *testing.T) {
 		t.Errorf("the size is %dx%d", c.W(), c.H())
 	}
 }
-
-func TestAGridIsBlankInTheMemoryOfAReleasedOne(t *testing.T) {
-	for _, size := range [][2]int{{8, 3}, {4, 2}, {0, 0}, {8, 3}, {20, 5}, {5, 20}} {
-		g := New(size[0], size[1])
-		if len(g.cells) != size[0]*size[1] || slices.ContainsFunc(g.cells, func(c cell) bool { return c != cell{r: ' '} }) {
-			t.Errorf("a new grid of %v has the cells %v", size, g.cells)
-		}
-		for y := range size[1] {
-			g.Canvas().Text(0, y, 1, strings.Repeat("x", size[0]))
-		}
-		if want, got := text(g), g.RenderAndRelease(Plain()); got != want {
-			t.Errorf("got %q, want %q", got, want)
-		}
-	}
-}
