@@ -172,17 +172,27 @@ func (u *keyUser) framedNode() view.NodeID {
 	return f.Selected
 }
 
-// targetOf returns the node on which keys must act: the framed one, but for R the only node that is down, and for the
+// targetOf returns the node on which keys must act: the framed one, but for R the only member that is down, and for the
 // menu of members the node that its row names.
 func (u *keyUser) targetOf(keys string) view.NodeID {
-	down := slices.DeleteFunc(slices.Clone(u.M.Viewer.View().Nodes), func(n *view.Node) bool { return n.Up || n.Starting() || n.Removed })
-	if n := u.M.Viewer.Node(); keys == "R" && len(down) == 1 && !(n.Removed && n.Down()) {
-		return down[0].ID
+	v := u.M.Viewer.View()
+	down := v.Where(func(n *view.Node) bool { return !n.Up && !n.Starting() && !n.Removed && !hasMissedItsRemoval(v, n) })
+	if keys == "R" && len(down) == 1 {
+		return down[0]
 	}
 	if key, isOfMembers := strings.CutPrefix(keys, "m "); isOfMembers {
 		return u.nodeOfRow(key)
 	}
 	return u.M.Viewer.Selected()
+}
+
+// hasMissedItsRemoval reports whether a node has been in the cluster, but the member that serves clients no longer lists it.
+func hasMissedItsRemoval(v *view.View, n *view.Node) bool {
+	member := v.Node(v.ClientNode())
+	if member == nil || !member.Config.Has(member.ID) {
+		return false
+	}
+	return n.Log.Last() > 0 && !member.Config.Has(n.ID)
 }
 
 // nodeOfRow returns the node that a row of the menu of members names. That is the framed node if the row can act on it.
