@@ -282,8 +282,7 @@ func TestLegendOfOneMessage(t *testing.T) {
 			"2/5 remove n1, 2/6 x=1",
 			"remove n1, x=1",
 			"remove n1 …",
-			"2/5…2/6 after 2/4",
-			"2/5…2/6",
+			"change …",
 		}},
 		"a commit": {commit(5), []string{"MsgApp commit 5", "App commit 5", "App"}, []string{
 			"no entries, after 0/0, commit 5",

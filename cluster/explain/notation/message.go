@@ -154,6 +154,9 @@ func (w Writer) Details(m *view.Message) []string {
 	case m.Type == raftpb.MsgApp:
 		const positionWidth = 7
 		widths := []int{longPayload + positionWidth, shortPayload + positionWidth, shortPayload, positionWidth}
+		if len(m.Entries) > 1 && HasChange(m.Entries) { // a bare range would hide it
+			widths[len(widths)-1] = w.measure(join(" ", rare(anyChange), cutSign))
+		}
 		entries := say.Each(widths, func(width int) string { return w.Carried(m.Entries, width).String() })
 		after := w.phrase("%s after %s", entries[0], w.Position(m.LogTerm, m.Index))
 		forms := []string{after + w.phrase(", ") + commit, after}
