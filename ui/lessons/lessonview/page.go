@@ -202,7 +202,7 @@ func (p *page) wrap(sign string, ps ...paint.Piece) {
 // wrapBehind is wrap for a sign of several pieces.
 func (p *page) wrapBehind(sign []paint.Piece, ps ...paint.Piece) {
 	indent := paint.Width(sign)
-	for i, line := range paint.Lines(p.width-indent, ps...) {
+	for i, line := range breakLines(p.width-indent, ps) {
 		if i > 0 {
 			sign = []paint.Piece{paint.In(paint.Accent, strings.Repeat(" ", indent))}
 		}
