@@ -58,6 +58,11 @@ func releasedStates(t *testing.T) map[string]map[string][]endLine {
 
 const sameState = "the replay ended in the same state"
 
+// isBefore017 reports whether a release before 0.17.0 has written a line.
+func isBefore017(e endLine) bool {
+	return slices.Contains([]uint32{layoutF015e866.id, layout1b4c0dad.id, layoutWithoutSentences.id, layoutWithThreads.id}, e.fields)
+}
+
 func TestReleasedScriptsReplayToTheSameStates(t *testing.T) {
 	t.Parallel()
 	states := releasedStates(t)
@@ -78,14 +83,14 @@ func TestReleasedScriptsReplayToTheSameStates(t *testing.T) {
 			if i < 0 {
 				t.Fatal("the script is gone")
 			}
-			s := newSession(t)
-			text := string(scripts[i].Data)
-			if name == "loop-without-stages" { // only a saved session keeps the old meaning of its loops
-				text = firstHeader + text
+			replay := func(header string) *Session {
+				s := newSession(t)
+				if _, err := loadText(t, s, header+string(scripts[i].Data)); err != nil {
+					t.Fatal(err)
+				}
+				return s
 			}
-			if _, err := loadText(t, s, text); err != nil {
-				t.Fatal(err)
-			}
+			asScript := replay("")
 			var compared [][]endLine // most releases have the same states
 			for _, release := range slices.Sorted(maps.Keys(releases)) {
 				ends := releases[release]
@@ -93,6 +98,10 @@ func TestReleasedScriptsReplayToTheSameStates(t *testing.T) {
 					continue
 				}
 				compared = append(compared, ends)
+				s := asScript
+				if name == "loop-without-stages" && isBefore017(ends[0]) { // only a saved session keeps the old meaning of its loops
+					s = replay(firstHeader)
+				}
 				if err := compareStates(s, ends); err != nil {
 					t.Errorf("%s: %v", release, err)
 				}
