@@ -47,6 +47,7 @@ func TestPicturesOfTheLevels(t *testing.T) {
 func TestWhatTheLevelsSay(t *testing.T) {
 	const simple, numbers = ringlayout.WithoutNumbers, ringlayout.WithNumbers
 	const overwritten = "isolate 1; put a 1 via 1; campaign 2; settle; heal; run 13; link all delay=1..3; put b 1 via 2; put c 1 via 2; run 1"
+	const lagging, snapshotSent = "crash 3; fill 9; settle; snapshot 1; settle; restart 3; ", `until any(messages, .type == "MsgSnap")`
 	for _, c := range []struct {
 		name          string
 		level         ringlayout.Level
@@ -59,6 +60,9 @@ func TestWhatTheLevelsSay(t *testing.T) {
 		{"the changes of other Readies do not stay", numbers, "3 committedsize=1", "put a 1; put b 1; until node(1).commit == 6; until node(1).applied == 6", `5→6`, `4→6|4→5`},
 		{"a new leader's progress is no change", numbers, "3", "campaign 2; until leader == 2", `n2's progress`, `→probe`},
 		{"a lost message changes the state", numbers, "3", "isolate 2; put x 1; ready 1", `repl.→probe`, ""},
+		{"a changed state takes a spare row", numbers, "5", lagging + snapshotSent, `(?s)match +next.*n1's progress  n3: →snapshot paused`, `replicate`},
+		{"without one it has a column", numbers, "5", lagging + "put x 1 via 2; put y 2 via 4; put z 3 via 5; stall 2 9; stall 4 9; " + snapshotSent, `n1's progress.*\n(?s).*→snap. paused`, `progress  n`},
+		{"short stores keep their column", simple, "5", lagging + snapshotSent, `7-10 .* kv`, ""},
 		{"four nodes have lines for what has no column", numbers, "4", "put x 1", `(?s)commit match +next.*2/\d x=1.*n1's progress.*applied`, ""},
 		{"these lines share a row that the list leaves", numbers, "4", "put x 1; settle; put y 2; run 1; put z 3; put z 4; ready 1", `n1 sees  n2…n4: repl.  applied`, `\d more ─`},
 		{"they take no row from a message or a client", numbers, "4", "link all delay=2; put x 1; put y 2 via 2; put z 3; run 1", `(?s)client at n\d.*client at n\d`, `applied|more client`},
