@@ -216,10 +216,7 @@ func tickLogChecks() checks {
 		}),
 		"%v has rejected a MsgApp: its log did not match at index %d.": fact(func(s *statement) bool {
 			return s.anyStep(1, s.at, func(step *view.Step) bool {
-				m := step.Message
-				isNamed := step.Kind == view.KindDeliver && m.Type == raftpb.MsgApp && m.To == s.nodeID(0) && m.Index == s.number(1)
-				hasNoReason := step.Timing.Dropper == s.nodeID(0) // its recorded log has entries that raft lacks, so there is no event
-				return isNamed && (hasNoReason || hasEvent(step, func(e *view.Event) bool { return e.Kind == view.Rejected }))
+				return rejectsMsgApp(step, s.nodeID(0)) && step.Message.Index == s.number(1)
 			})
 		}),
 		"%s and %d more": fact(func(s *statement) bool {
@@ -365,6 +362,15 @@ func (s *statement) acknowledgesInTick(followers []view.NodeID, leader view.Node
 	})
 }
 
+// rejectsMsgApp reports whether a step delivers a MsgApp that a node rejects.
+func rejectsMsgApp(step *view.Step, id view.NodeID) bool {
+	if m := step.Message; step.Kind != view.KindDeliver || m.Type != raftpb.MsgApp || m.To != id {
+		return false
+	}
+	hasNoReason := step.Timing.Dropper == id // its recorded log has entries that raft lacks, so there is no event
+	return hasNoReason || hasEvent(step, func(e *view.Event) bool { return e.Kind == view.Rejected })
+}
+
 func tickRowChecks() checks {
 	return checks{
 		"appended %s (%s)": fact(func(s *statement) bool {
@@ -374,12 +380,7 @@ func tickRowChecks() checks {
 			})
 		}),
 		"rejected a MsgApp": fact(func(s *statement) bool {
-			return s.anyStep(1, s.at, func(step *view.Step) bool {
-				isRejection := func(e *view.Event) bool {
-					return e.Kind == view.Raft && strings.Contains(e.Reason.String(), "rejected MsgApp")
-				}
-				return step.Node == s.id && hasEvent(step, isRejection)
-			})
+			return s.anyStep(1, s.at, func(step *view.Step) bool { return rejectsMsgApp(step, s.id) })
 		}),
 		"acknowledged by %s": fact(func(s *statement) bool { return s.acknowledgesInTick(s.nodeIDs(0), s.id) }),
 		"voted for %v":       ofTickRow(func(s *statement, _, n *view.Node) bool { return n.Vote == s.nodeID(0) && s.tickHas(n.ID, view.Voted) }),
