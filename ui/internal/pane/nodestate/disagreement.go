@@ -59,8 +59,10 @@ func (d Disagreement) Format(f *frame.Frame, list func([]view.NodeID) string, wi
 	if grid.Width(text) <= width || d.Member == 0 || d.IsAboutLearner {
 		return text
 	}
-	if still := f.F("%v still a voter for %s, not for %s", d.Member, with, without); !d.IsAdded && grid.Width(still) <= width {
-		return still
+	if !d.IsAdded {
+		if still := f.F("%v still a voter for %s, not for %s", d.Member, with, without); grid.Width(still) <= width {
+			return still
+		}
 	}
 	return f.F("%v is a voter for %s, not for %s", d.Member, with, without)
 }
