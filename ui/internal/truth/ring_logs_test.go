@@ -137,7 +137,7 @@ func (p ringPicture) hasTrueConflict(n *view.Node, row string) bool {
 	return false
 }
 
-var ringCommitted = regexp.MustCompile(`ommitted up to (?:index )?(\d+)(?:[.;] (?:not known to )?(` + ringNodes + `|all))?(.*…)?`)
+var ringCommitted = regexp.MustCompile(`ommitted up to (?:index )?(\d+)(?:[.;] (?:not known to |not )?(` + ringNodes + `|all))?(.*…)?`)
 
 // hasTrueCommitLine checks the line below the logs against the commit indexes that the nodes have had.
 func (p ringPicture) hasTrueCommitLine(n *view.Node) bool {
