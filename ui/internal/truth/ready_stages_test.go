@@ -317,7 +317,7 @@ var stageOfPurpose = map[string]view.Stage{
 // stagePurposeChecks returns checks that each purpose is said about its stage.
 func stagePurposeChecks() checks {
 	const source = "raftexample: serveChannels and replayWAL in raft.go"
-	all := checks{"The stage %v is there to %s.": general(source, func(s *statement) bool { return stageOfPurpose[s.text(1)] == s.args[0] })}
+	all := checks{"Stage %v: %s.": general(source, func(s *statement) bool { return stageOfPurpose[s.text(1)] == s.args[0] })}
 	for purpose, stage := range stageOfPurpose {
 		all[purpose] = general(source, func(s *statement) bool { return s.drawing().stage == stage })
 	}

@@ -29,7 +29,7 @@ func Explain(f *frame.Frame, item frame.Item) (view.Stage, string) {
 	case s == view.NoStage:
 		return s, ""
 	case v.editsOtherLoop():
-		return s, v.F("The stage %v is there to %s.", s, purposes[s])
+		return s, v.F("Stage %v: %s.", s, purposes[s])
 	case !v.hasStage(s):
 		sentences = []string{v.purpose(s)}
 	default:
@@ -62,7 +62,7 @@ func (v *readyView) purpose(s view.Stage) string {
 	if isOfLoop := !s.InStart() && !s.Responds(); isOfLoop && !v.node.Loop.Has(s) {
 		return v.F("The stage %v is skipped: %s.", s, v.T("the node's Ready loop does not have this stage"))
 	}
-	return v.F("The stage %v is there to %s.", s, purposes[s])
+	return v.F("Stage %v: %s.", s, purposes[s])
 }
 
 // aboutCalls explains a stage of the shown Ready. A user's loop can call it from several lines, and each has its own steps.

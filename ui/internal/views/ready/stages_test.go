@@ -159,7 +159,7 @@ func TestCallsAreExplainedWhileAReadyWaits(t *testing.T) {
 	f := frameOf(t, 1, script(led, "put x 1")...)
 	for line, want := range map[string]string{
 		"node.Ready()": "The node calls RawNode.Ready next.",
-		"send(rd":      "The stage send is there to send the Messages to other nodes.",
+		"send(rd":      "Stage send: send the Messages to other nodes.",
 	} {
 		if selectLine(t, f, line); !strings.HasPrefix(captionOf(f), want) {
 			t.Errorf("the caption of %s is %q, want %q", line, captionOf(f), want)
