@@ -2,6 +2,7 @@ package screen
 
 import (
 	"io"
+	"slices"
 	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
@@ -49,12 +50,13 @@ func (p *Probe) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 // SetMaxWait sets how long an update of the visible screen waits for its commands.
 func (p *Probe) SetMaxWait(d time.Duration) { p.Top().maxWait = d }
 
-// Idle reports whether the visible screen waits for nothing but timers.
+// Idle reports whether the visible screen waits for nothing but timers, and no covered screen for a lookup.
 func (p *Probe) Idle() bool {
 	m := p.Top()
 	searches := m.Viewer.Found() != nil && m.Viewer.Found().Done(m.Viewer.Len()) < 100
 	readsCourse := m.Home != nil && !m.Home.IsLoaded()
-	return !m.Busy() && !m.Lookups.IsRunning() && !searches && !readsCourse
+	looksUp := slices.ContainsFunc(p.All(), func(m *Model) bool { return m.Lookups.IsRunning() })
+	return !m.Busy() && !looksUp && !searches && !readsCourse
 }
 
 // EndMotion shows the still picture of the step.
