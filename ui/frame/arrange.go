@@ -286,7 +286,7 @@ func arrangeKeyValue(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
 	}
 	rows := (body.H + 1) / 2 // the stores have one more row of headings
 	if body.H < lowPage {
-		rows = min(rows, lowStores)
+		rows = min(rows, lowStores, max(n.stores, body.H/2))
 	}
 	panes[StoresPane], panes[OperationsPane] = above(body, rows)
 }

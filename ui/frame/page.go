@@ -52,13 +52,13 @@ type arrangement func(body grid.Rect, n needs, panes *[Panes]grid.Rect)
 // needs says how much a view has to show. detail is Screen.Detail at the width of the screen.
 type needs struct {
 	nodes, leaders, detail int
-	compared               int
+	compared, stores       int
 	// title is the result of pictureTitle.
 	title int
 }
 
 func (s *Screen) needs() needs {
-	n := needs{nodes: max(s.Nodes, 1), leaders: s.Leaders, detail: s.Detail, compared: s.Compared, title: s.pictureTitle()}
+	n := needs{nodes: max(s.Nodes, 1), leaders: s.Leaders, detail: s.Detail, compared: s.Compared, stores: s.Stores, title: s.pictureTitle()}
 	if s.Page == ProgressPage && s.W < FullWidth {
 		n.detail += wrappedFacts
 	}
