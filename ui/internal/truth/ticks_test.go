@@ -239,6 +239,12 @@ func tickLogChecks() checks {
 			bringsLog := func(m *view.Message, _ *view.Node) bool { return len(m.Entries) > 0 || m.Snapshot != nil }
 			return s.eachNode(1, func(n *view.Node) bool { return n.Log.Last() == s.number(0) && s.tickDelivers(n.ID, bringsLog) })
 		}),
+		"Term %d has reached %s.": fact(func(s *statement) bool {
+			return s.eachNode(1, func(n *view.Node) bool {
+				rises := func(_ *view.Step, was, now *view.Node) bool { return isUp(now) && (was == nil || was.Term < now.Term) }
+				return n.Term == s.number(0) && s.anyStepOfTick(n.ID, rises)
+			})
+		}),
 		"The commit index %d has reached %s.": fact(func(s *statement) bool {
 			return s.eachNode(1, func(n *view.Node) bool { return n.Commit == s.number(0) && s.tickHas(n.ID, view.CommitAdvanced) })
 		}),

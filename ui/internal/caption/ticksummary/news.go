@@ -43,7 +43,7 @@ func (s *Summary) News() (all []News) {
 
 // Routine returns the sentences for a summary without news, the most important first.
 func (s *Summary) Routine() []*say.Text {
-	all := append(DiskWaits(s.After), s.slowClock(), SplitVote(s.After), s.acknowledged(), s.passedCheck(), s.heartbeats())
+	all := append(DiskWaits(s.After), s.slowClock(), SplitVote(s.After), s.learntTerm(), s.acknowledged(), s.passedCheck(), s.heartbeats())
 	all = append(all, s.staleLeader(), s.staleHeartbeat(), s.nearestTimeout())
 	if all = slices.DeleteFunc(all, func(t *say.Text) bool { return t == nil }); len(all) > 0 {
 		return all
@@ -204,6 +204,21 @@ func (s *Summary) learntCommit(r *Row) *say.Text {
 		return nil
 	}
 	return say.New("The commit index %d has reached %s.", r.Now.Commit, list(s.where(hasLearnt)))
+}
+
+// learntTerm tells which followers have moved to the term of the leader.
+func (s *Summary) learntTerm() *say.Text {
+	leader := s.After.Node(s.After.Leader())
+	if leader == nil {
+		return nil
+	}
+	ids := s.where(func(r *Row) bool {
+		return follows(r.Now) && r.Now.Term == leader.Term && r.Was.Term < leader.Term && !r.Was.HidesTerm()
+	})
+	if ids == nil {
+		return nil
+	}
+	return say.New("Term %d has reached %s.", leader.Term, list(ids))
 }
 
 // acknowledged tells of the acknowledgements that a leader has got.

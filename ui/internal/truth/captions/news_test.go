@@ -97,6 +97,8 @@ func TestATickWithoutNewsBeginsWithItsLastNewReady(t *testing.T) {
 		"put x 1 via 1; .":          "n1 forwards a request to n3.",
 		"put x 1; .":                "The leader n3 has appended the entry 2/5 (x=1) to its log.",
 		"put x 1; run 9 settled; .": "A heartbeat of n3",
+
+		"link all delay=0; isolate 1; transfer 2; settle; transfer 3; settle; heal; link all delay=2; run 2; .": "Term 4 has reached n1.",
 	} {
 		if got := lastCaption(t, 80, "cluster; run 20 settled; link all delay=2;"+script); !strings.HasPrefix(got, want) {
 			t.Errorf("%s:\n got %s\nwant %s", script, got, want)
