@@ -30,6 +30,8 @@ export async function download(page, command, name) {
 }
 
 export async function drop(page, files) {
+  // Chromium can lose a drop on a page that it has not drawn yet.
+  await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
   const devtools = await page.context().newCDPSession(page);
   for (const type of ["dragEnter", "dragOver", "drop"]) {
     await devtools.send("Input.dispatchDragEvent", { type, x: 300, y: 300, data: { items: [], files, dragOperationsMask: 1 } });
