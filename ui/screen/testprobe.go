@@ -50,7 +50,7 @@ func (p *Probe) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 // SetMaxWait sets how long an update of the visible screen waits for its commands.
 func (p *Probe) SetMaxWait(d time.Duration) { p.Top().maxWait = d }
 
-// Idle reports whether the visible screen waits for nothing but timers, and no covered screen for a lookup.
+// Idle reports whether the visible screen waits only for timers. It is false while any screen, even a covered one, runs a lookup.
 func (p *Probe) Idle() bool {
 	m := p.Top()
 	searches := m.Viewer.Found() != nil && m.Viewer.Found().Done(m.Viewer.Len()) < 100

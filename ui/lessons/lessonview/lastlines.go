@@ -7,7 +7,7 @@ import (
 	"raftviz/ui/paint"
 )
 
-// This file keeps the lines of the last paragraphs. Each frame breaks a paragraph twice, and a whole class shows the same ones.
+// This file caches the line wrapping of paragraphs. Each frame wraps a paragraph twice, and all students see the same text.
 
 // brokenParagraph has the result of paint.Lines, and its arguments.
 type brokenParagraph struct {
