@@ -5,6 +5,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -93,6 +94,21 @@ func provideProgram(t *testing.T, c *exec.Cmd) {
 			t.Fatal(err)
 		}
 		c.Env = append(c.Env, name+"="+strings.TrimSpace(string(value)))
+	}
+}
+
+// A newcomer needs neither an installation nor a PATH.
+func TestTheReadmeBeginsWithRunAndTestAndThenInstalls(t *testing.T) {
+	page, err := os.ReadFile("../../README.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var got []string
+	for _, found := range regexp.MustCompile(`(?m)^    ([^#\n]+)`).FindAllStringSubmatch(string(page), 3) {
+		got = append(got, strings.TrimSpace(found[1]))
+	}
+	if want := []string{"go run ./cmd/raftviz", "go test ./...", "go install ./cmd/raftviz"}; !slices.Equal(got, want) {
+		t.Errorf("the first commands are %q, want %q", got, want)
 	}
 }
 
