@@ -28,7 +28,7 @@ func TestCheckRecordsEachViolationOnce(t *testing.T) {
 	// n1 answers a read without the value of the put.
 	m := l.Sim.Members.All[0]
 	r := l.Sim.Clients.NewRequest(view.ReadRequest, m, "x", "")
-	l.Sim.Log.Emit(view.Event{Kind: view.Acknowledged, Node: 1, Subject: r})
+	l.Sim.Log.Emit(view.Event{Kind: view.Acknowledged, Node: 1}.About(r))
 	if err := l.Sim.Log.Record(view.Step{Kind: view.KindRequest, Node: 1}); err != nil {
 		t.Fatal(err)
 	}

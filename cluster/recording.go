@@ -59,17 +59,13 @@ func (r *Recording) Add(s view.Step, changed ...*view.Node) {
 		r.Forget(s.Message)
 	}
 	for _, e := range s.Events {
-		switch subject := e.Subject.(type) {
-		case *view.Ready:
-			if e.Kind == view.Sent {
-				for _, m := range subject.Messages {
-					r.Sim.Net.Put(m, 0, view.OnWire)
-				}
+		switch e.Kind {
+		case view.Sent:
+			for _, m := range e.Ready().Messages {
+				r.Sim.Net.Put(m, 0, view.OnWire)
 			}
-		case *view.Message:
-			if e.Kind == view.Lost || e.Kind == view.Untracked {
-				r.Forget(subject)
-			}
+		case view.Lost, view.Untracked:
+			r.Forget(e.Message())
 		}
 		r.Sim.Log.Emit(e)
 	}

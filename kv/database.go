@@ -110,11 +110,14 @@ func (d *database) state() *State {
 
 // Database returns the zero value if the State has none.
 func (s *State) Database() Database {
-	if s == nil || s.db == nil {
+	if !s.HasDatabase() {
 		return Database{}
 	}
 	return s.db.Database
 }
+
+// HasDatabase reports whether the State stands for a database of etcd. s can be nil.
+func (s *State) HasDatabase() bool { return s != nil && s.db != nil }
 
 // Leased reports whether a key is deleted when a lease ends.
 func (s *State) Leased(key string) bool {

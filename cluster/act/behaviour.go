@@ -22,7 +22,7 @@ func Violate(c *sim.Cluster, r rule.Rule, on view.NodeID) error {
 	if err := checkRule(c.Settings, r); err != nil {
 		return err
 	}
-	return changeBehaviour(c, "violate", on, func(b *node.Behaviour) { b.Broken = b.Broken.With(r) }, view.Event{Kind: view.RuleBroken, Node: on, Subject: r})
+	return changeBehaviour(c, "violate", on, func(b *node.Behaviour) { b.Broken = b.Broken.With(r) }, view.Event{Kind: view.RuleBroken, Node: on}.About(r))
 }
 
 // checkRule returns an error if the nodes cannot break a rule.
@@ -39,7 +39,7 @@ func checkRule(s setting.Settings, r rule.Rule) error {
 // Obey makes node `on` follow a rule again. If `on` is 0, all nodes follow it, including those that
 // join later.
 func Obey(c *sim.Cluster, r rule.Rule, on view.NodeID) error {
-	return changeBehaviour(c, "obey", on, func(b *node.Behaviour) { b.Broken = b.Broken.Without(r) }, view.Event{Kind: view.RuleObeyed, Node: on, Subject: r})
+	return changeBehaviour(c, "obey", on, func(b *node.Behaviour) { b.Broken = b.Broken.Without(r) }, view.Event{Kind: view.RuleObeyed, Node: on}.About(r))
 }
 
 // SetRaftexample2020 makes node `on` break all rules of rule.Raftexample2020 in one step, or follow them again if old is
@@ -52,7 +52,7 @@ func SetRaftexample2020(c *sim.Cluster, old bool, on view.NodeID) error {
 	if old {
 		kind, broken = view.RuleBroken, rule.Raftexample2020
 	}
-	events := say.Each(rule.Raftexample2020.Rules(), func(r rule.Rule) view.Event { return view.Event{Kind: kind, Node: on, Subject: r} })
+	events := say.Each(rule.Raftexample2020.Rules(), func(r rule.Rule) view.Event { return view.Event{Kind: kind, Node: on}.About(r) })
 	return changeBehaviour(c, "raftexample", on, func(b *node.Behaviour) { b.Broken = b.Broken&^rule.Raftexample2020 | broken }, events...)
 }
 

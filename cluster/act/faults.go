@@ -38,7 +38,7 @@ func CrashAt(c *sim.Cluster, id view.NodeID, at view.Stage, power bool) error {
 	}
 	m.PlanCrash(at, power)
 	c.Log.Change(&m.Now)
-	c.Log.Emit(view.Event{Kind: view.Armed, Node: id, Subject: at})
+	c.Log.Emit(view.Event{Kind: view.Armed, Node: id}.About(at))
 	return c.Host.Done(m, nil, view.Step{Kind: view.KindControl})
 }
 
@@ -69,7 +69,7 @@ func FailDisk(c *sim.Cluster, id view.NodeID, at view.Stage) error {
 		return say.Errorf("fail-disk: stage %v does not write to the disk; allowed are %s", at, say.Join(WritingStages(), ", "))
 	}
 	m.PlanFullDisk(at)
-	c.Log.Emit(view.Event{Kind: view.DiskArmed, Node: id, Subject: at})
+	c.Log.Emit(view.Event{Kind: view.DiskArmed, Node: id}.About(at))
 	return c.Host.Done(m, nil, view.Step{Kind: view.KindControl})
 }
 
@@ -110,7 +110,8 @@ func Wipe(c *sim.Cluster, id view.NodeID) error {
 func Stall(c *sim.Cluster, id view.NodeID, lane view.Lane, ticks int) error {
 	find, e := running, view.Event{Kind: view.Stalled, Node: id, Count: int32(ticks)}
 	if lane != view.NoLane {
-		find, e.Kind, e.Subject = withLanes, view.LaneStalled, lane
+		find, e.Kind = withLanes, view.LaneStalled
+		e.SetSubject(lane)
 	}
 	m, err := find(c, "stall", id)
 	if err != nil {

@@ -141,7 +141,7 @@ func Duplicate(c *sim.Cluster, w Which) error {
 	return each(c, "duplicate", w, func(i int) error {
 		m, id := c.Net.InFlight()[i].Message, c.Wire.Number()
 		c.Net.Duplicate(i, id, c.Log.Tick)
-		c.Log.Emit(view.Event{Kind: view.Duplicated, Node: m.From, Peer: m.To, Count: int32(id), Subject: m})
+		c.Log.Emit(view.Event{Kind: view.Duplicated, Node: m.From, Peer: m.To, Count: int32(id)}.About(m))
 		return c.Log.Record(view.Step{Kind: view.KindNetwork, Message: m})
 	})
 }
@@ -151,7 +151,7 @@ func Delay(c *sim.Cluster, w Which, ticks int) error {
 	return each(c, "delay", w, func(i int) error {
 		m := c.Net.InFlight()[i].Message
 		c.Net.Postpone(i, c.Log.Tick+ticks)
-		c.Log.Emit(view.Event{Kind: view.Delayed, Node: m.From, Peer: m.To, Count: int32(c.Log.Tick + ticks), Subject: m})
+		c.Log.Emit(view.Event{Kind: view.Delayed, Node: m.From, Peer: m.To, Count: int32(c.Log.Tick + ticks)}.About(m))
 		return c.Log.Record(view.Step{Kind: view.KindNetwork, Message: m})
 	})
 }

@@ -61,7 +61,7 @@ func (o ownService) Get(m *sim.Member, key string) error {
 		return RecordRequests(o.sim, m, why, nil)
 	}
 	r.Value, r.Found = m.Node.Store().Lookup(key)
-	o.sim.Log.Emit(view.Event{Kind: view.Got, Node: m.ID, Subject: r})
+	o.sim.Log.Emit(view.Event{Kind: view.Got, Node: m.ID}.About(r))
 	return o.sim.Log.Record(view.Step{Kind: view.KindRequest, Node: m.ID})
 }
 

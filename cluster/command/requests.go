@@ -20,11 +20,11 @@ const maxResentBytes = 100
 // whyLast explains the last request of a kind.
 func whyLast(l *cluster.Lab, at int, kind view.RequestKind) (say.Sayer, error) {
 	_, e := l.Kept().Last(at, func(_ int, e *view.Event) bool {
-		return e.Kind == view.Proposed && e.Subject.(*view.Request).Kind == kind
+		return e.Kind == view.Proposed && e.Request().Kind == kind
 	})
 	switch {
 	case e != nil:
-		return whyRequest(l, at, e.Subject.(*view.Request))
+		return whyRequest(l, at, e.Request())
 	case kind == view.ReadRequest:
 		return nil, say.Errorf(`why: the kept steps have no linearizable read; make one with "read KEY"`)
 	}

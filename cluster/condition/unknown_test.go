@@ -43,14 +43,6 @@ func evaluate(t *testing.T, v *view.View, text string) error {
 const backlogFields = "unstable unstableOffset offsetInProgress unstableSnapshot storageFirst storageLast applying raftApplied " +
 	"queuedReads postponedReads"
 
-func TestAWatchedNodeOfAnotherReleaseHasNoPlaces(t *testing.T) {
-	v := exampleView(t)
-	v.Nodes[0].Remote, v.Nodes[0].Watched, v.Nodes[0].Backlog = true, true, nil
-	if got := strings.Join(unknownNames(t, v, Scopes()[1], "node(1)."), " "); got != backlogFields {
-		t.Errorf("the unknown fields are %q, want %q", got, backlogFields)
-	}
-}
-
 func TestEachFactMakesItsFieldsUnknown(t *testing.T) {
 	for fact, want := range map[view.Facts]string{
 		0:                 "",
@@ -70,7 +62,7 @@ func TestEachFactMakesItsFieldsUnknown(t *testing.T) {
 			"appendQueue appendStage appendStalledTicks applyQueue applyStage applyStalledTicks responses " + backlogFields + " clockSkew fsyncTicks fsyncLeft broken loop raft stalled",
 	} {
 		v := exampleView(t)
-		v.Nodes[0].Unknown, v.Nodes[0].Backlog = fact, &view.Backlog{}
+		v.Nodes[0].Unknown = fact
 		if got := strings.Join(unknownNames(t, v, Scopes()[1], "node(1)."), " "); got != want {
 			t.Errorf("without the facts %b, the unknown fields are %q, want %q", fact, got, want)
 		}

@@ -9,6 +9,7 @@ import (
 
 	"raftviz/cluster/debuggee/wire"
 	"raftviz/cluster/disk"
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/view"
 )
 
@@ -44,7 +45,7 @@ func (p *Process) readFileNotes(notes []*wire.Note, isInStart bool) []*wire.Note
 		case n.Kind == wire.SnapshotFolder:
 			files.OpenedSnapshots(string(n.Data))
 		case n.Kind == wire.LoadSnapshot && isInStart:
-			p.LoadAt, p.Loaded = filepath.Base(p.placeOf(n.Callers).String()), disk.Position{Term: n.Term, Index: n.Index}
+			p.LoadAt, p.Loaded = filepath.Base(p.placeOf(n.Callers).String()), raftlog.Position{Term: n.Term, Index: n.Index}
 			files.Loaded(p.LoadAt)
 		}
 		return n.Kind == wire.WALFolder || n.Kind == wire.SnapshotFolder || n.Kind == wire.LoadSnapshot

@@ -14,6 +14,7 @@ import (
 	"pgregory.net/rapid"
 
 	"raftviz/cluster/labtest"
+	"raftviz/cluster/raftlog"
 )
 
 // withEntries creates and closes files with entries of many sizes. The last entry covers several
@@ -55,7 +56,7 @@ func afterDamage(t *testing.T, d *Directory, segment []byte) Left {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return w.restart(len(w.records), func(Position) error { return os.ErrNotExist })
+	return w.restart(len(w.records), func(raftlog.Position) error { return os.ErrNotExist })
 }
 
 func TestEachFlippedByteIsDetected(t *testing.T) {
@@ -218,7 +219,7 @@ func TestAnOlderSnapshotReplacesADamagedOne(t *testing.T) {
 	d := newDirectory(t)
 	f := withSnapshots(t, d)
 	crash(t, f, false)
-	flip(t, f.snapshotPath(Position{2, 4}))
+	flip(t, f.snapshotPath(raftlog.At(2, 4)))
 	predicted := listing(t, down(d)).Killed
 	if predicted.Err != nil || predicted.Snapshot.Index != 2 || predicted.Damaged.Index != 4 {
 		t.Errorf("the listing predicts %+v, want snapshot 2 because 4 is damaged", predicted)
@@ -227,7 +228,7 @@ func TestAnOlderSnapshotReplacesADamagedOne(t *testing.T) {
 	if r.Snapshot.Metadata.Index != 2 || len(r.Entries) != 4 || r.Repaired.String() != "snapshot 2/4 is damaged, and 2/2 is used" {
 		t.Errorf("recovered snapshot %d and %d entries, want 2 and 4; repaired is %q", r.Snapshot.Metadata.Index, len(r.Entries), r.Repaired)
 	}
-	if _, err := os.Stat(f.snapshotPath(Position{2, 4}) + ".broken"); err != nil {
+	if _, err := os.Stat(f.snapshotPath(raftlog.At(2, 4)) + ".broken"); err != nil {
 		t.Error(err)
 	}
 }
@@ -247,7 +248,7 @@ func TestADamagedSnapshotIsAnErrorIfEntriesAreMissing(t *testing.T) {
 		t.Fatal(err)
 	}
 	crash(t, f, false)
-	flip(t, f.snapshotPath(Position{2, 50}))
+	flip(t, f.snapshotPath(raftlog.At(2, 50)))
 	before := contents(t, d.path)
 	predicted := listing(t, down(d)).Killed
 	_, _, err := d.Reopen(1)
@@ -278,7 +279,7 @@ func TestUncommittedEntriesDoNotReplaceALostSnapshot(t *testing.T) {
 			}
 			save(t, f, raftpb.HardState{Term: 2, Commit: 4}, entry(4))
 			crash(t, f, false)
-			lose(t, f.snapshotPath(Position{2, 3}))
+			lose(t, f.snapshotPath(raftlog.At(2, 3)))
 			predicted := listing(t, down(d)).Killed
 			if _, r, err := d.Reopen(1); err == nil || predicted.Err == nil {
 				t.Errorf("recovered %+v, predicted was %+v; want an error for both", r, predicted)
@@ -293,7 +294,7 @@ func TestATornSnapshotFileIsNotUsed(t *testing.T) {
 	d := newDirectory(t)
 	f := withSnapshots(t, d)
 	for _, part := range []string{"", "\x08"} {
-		write(t, f.snapshotPath(Position{2, 6}), part)
+		write(t, f.snapshotPath(raftlog.At(2, 6)), part)
 		crash(t, f, false)
 		var r Recovered
 		if f, r = reopen(t, d); r.Snapshot.Metadata.Index != 4 || r.Repaired != nil {

@@ -9,6 +9,7 @@ import (
 	"go.etcd.io/etcd/server/v3/wal"
 	"go.etcd.io/etcd/server/v3/wal/walpb"
 
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -246,7 +247,7 @@ func (f *Files) SaveSnapshotFile(s raftpb.Snapshot) error {
 	if err := f.syncFolder(f.snapDir); err != nil { // etcd's SaveSnap does not
 		return say.Errorf("snapshot file: %w", reason(err))
 	}
-	at := Position{s.Metadata.Term, s.Metadata.Index}
+	at := raftlog.At(s.Metadata.Term, s.Metadata.Index)
 	f.holds.Snapshot = at.Index
 	f.snapshots.addFile(at)
 	f.snapshotWrites++
@@ -275,7 +276,7 @@ func (f *Files) SaveSnapshotRecord(s raftpb.Snapshot) error {
 	f.tail.buffered += framedSize(record.Size())
 	f.holds.BufferedBytes += record.Size()
 	f.tail.bufferedRecords++
-	f.snapshots.addRecord(Position{m.Term, m.Index}, f.tail.segment)
+	f.snapshots.addRecord(raftlog.At(m.Term, m.Index), f.tail.segment)
 	f.snapshotWrites++
 	f.afterFlush()
 	f.commitWithoutSync = f.holds.Commit
@@ -284,7 +285,7 @@ func (f *Files) SaveSnapshotRecord(s raftpb.Snapshot) error {
 	return nil
 }
 
-func (f *Files) snapshotPath(p Position) string {
+func (f *Files) snapshotPath(p raftlog.Position) string {
 	return filepath.Join(f.snapDir, snapshotName(p))
 }
 

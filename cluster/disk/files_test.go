@@ -12,6 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"raftviz/cluster/labtest"
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/say"
 )
 
@@ -221,7 +222,7 @@ func TestRecoveryFallsBackWhenASnapshotFileIsGone(t *testing.T) {
 	d := newDirectory(t)
 	f := withSnapshots(t, d)
 	crash(t, f, false)
-	if err := os.Remove(f.snapshotPath(Position{2, 4})); err != nil {
+	if err := os.Remove(f.snapshotPath(raftlog.At(2, 4))); err != nil {
 		t.Fatal(err)
 	}
 	if _, r := reopen(t, d); r.Snapshot.Metadata.Index != 2 || len(r.Entries) != 4 {

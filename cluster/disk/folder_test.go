@@ -8,6 +8,8 @@ import (
 	"syscall"
 	"testing"
 
+	"raftviz/cluster/raftlog"
+
 	"go.etcd.io/etcd/raft/v3/raftpb"
 	"go.etcd.io/etcd/server/v3/wal"
 )
@@ -93,7 +95,7 @@ func TestASnapshotWithoutADurableNameGetsNoRecord(t *testing.T) {
 	f := create(t, d)
 	defer f.Close()
 	failFolders(t)
-	if err := f.SaveSnapshot(snapshot(1)); !errors.Is(err, syscall.EIO) || f.snapshots.hasRecord(Position{2, 1}) {
+	if err := f.SaveSnapshot(snapshot(1)); !errors.Is(err, syscall.EIO) || f.snapshots.hasRecord(raftlog.At(2, 1)) {
 		t.Errorf("the error is %v, and the records are %v; want EIO and no record", err, f.snapshots.recorded)
 	}
 }
@@ -107,7 +109,7 @@ func TestARestartMakesTheNamesOfSnapshotsDurable(t *testing.T) {
 	durable := watchFolders(t)
 	d.Fsync()
 	reopen(t, d)
-	durable.expect(t, f.snapshotPath(Position{2, 1}))
+	durable.expect(t, f.snapshotPath(raftlog.At(2, 1)))
 }
 
 func TestANewNodeHasADurablePath(t *testing.T) {

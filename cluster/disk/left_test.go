@@ -9,6 +9,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 	"pgregory.net/rapid"
 
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/view"
 )
 
@@ -181,12 +182,12 @@ func checkLeft(t *rapid.T, left Left, after *Listing, r Recovered, err error) {
 	if left.Err != nil {
 		return
 	}
-	var first, last Position
+	var first, last raftlog.Position
 	if n := len(r.Entries); n > 0 {
-		first, last = Position{r.Entries[0].Term, r.Entries[0].Index}, Position{r.Entries[n-1].Term, r.Entries[n-1].Index}
+		first, last = raftlog.At(r.Entries[0].Term, r.Entries[0].Index), raftlog.At(r.Entries[n-1].Term, r.Entries[n-1].Index)
 	}
 	got := Left{
-		Snapshot: Position{r.Snapshot.Metadata.Term, r.Snapshot.Metadata.Index}, Hard: r.Hard,
+		Snapshot: raftlog.At(r.Snapshot.Metadata.Term, r.Snapshot.Metadata.Index), Hard: r.Hard,
 		First: first, Last: last, Records: left.Records,
 	}
 	if got != left || got != after.Killed || left.Empty() != r.Empty() {

@@ -9,6 +9,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/say"
 )
 
@@ -111,7 +112,7 @@ func TestListingSaysWhichSnapshotRecoveryChooses(t *testing.T) {
 	); err != nil {
 		t.Fatal(err)
 	}
-	write(t, f.snapshotPath(Position{2, 1}), "x")
+	write(t, f.snapshotPath(raftlog.At(2, 1)), "x")
 	write(t, filepath.Join(f.snapDir, "other.snap"), "x")
 	l := listing(t, down(d))
 	want := map[uint64]string{

@@ -13,6 +13,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 	"go.etcd.io/etcd/server/v3/etcdserver/api/snap"
 
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/view"
 )
 
@@ -144,7 +145,7 @@ func (m memorySnapshotter) SaveSnap(s raftpb.Snapshot) error {
 	if raft.IsEmptySnap(s) {
 		return nil
 	}
-	m.memory.set(filepath.Join(m.dir, snapshotName(Position{s.Metadata.Term, s.Metadata.Index})), marshal(&s))
+	m.memory.set(filepath.Join(m.dir, snapshotName(raftlog.At(s.Metadata.Term, s.Metadata.Index))), marshal(&s))
 	return nil
 }
 

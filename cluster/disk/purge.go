@@ -7,6 +7,8 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+
+	"raftviz/cluster/raftlog"
 )
 
 // keptSnapshots is the number of snapshots that stay. It is the same as in etcd's server. raftexample never
@@ -16,11 +18,11 @@ const keptSnapshots = 5
 // snapshots are the snapshots of a node whose files are open.
 type snapshots struct {
 	// files has the positions of the snapshot files.
-	files []Position
+	files []raftlog.Position
 	// recorded has the snapshots with a record in the WAL, each with the path of the segment that has its first record.
-	recorded map[Position]string
+	recorded map[raftlog.Position]string
 	// fileless has the snapshots whose record was written, and whose file is still missing.
-	fileless []Position
+	fileless []raftlog.Position
 	// walBegins is the index at which the oldest segment of the WAL began when it was opened. The record of a snapshot
 	// below it can be purged.
 	walBegins uint64
@@ -28,7 +30,7 @@ type snapshots struct {
 
 // findSnapshots returns the snapshots of a node from its folder of snapshots and the records of its WAL.
 func findSnapshots(m medium, walDir, snapDir string, records []Record) (snapshots, error) {
-	s := snapshots{recorded: map[Position]string{}}
+	s := snapshots{recorded: map[raftlog.Position]string{}}
 	segments, err := m.list(walDir, ".wal")
 	if err != nil {
 		return s, err
@@ -48,7 +50,7 @@ func findSnapshots(m medium, walDir, snapDir string, records []Record) (snapshot
 		case r.Kind == kinds[CRCType] && len(segments) > 0: // each segment begins with one
 			segment, segments = segments[0], segments[1:]
 		case r.Kind == KindSnapshot:
-			s.addRecord(Position{r.Term, r.Index}, segment)
+			s.addRecord(raftlog.At(r.Term, r.Index), segment)
 		}
 	}
 	return s, err
@@ -60,36 +62,36 @@ func firstIndex(segment string) (index uint64) {
 	return index
 }
 
-func snapshotName(p Position) string { return fmt.Sprintf("%016x-%016x.snap", p.Term, p.Index) }
+func snapshotName(p raftlog.Position) string { return fmt.Sprintf("%016x-%016x.snap", p.Term, p.Index) }
 
-func parseSnapshotName(name string) (p Position, ok bool) {
+func parseSnapshotName(name string) (p raftlog.Position, ok bool) {
 	_, err := fmt.Sscanf(name, "%016x-%016x.snap", &p.Term, &p.Index)
 	return p, err == nil
 }
 
 // addFile notes that a snapshot has a file.
-func (s *snapshots) addFile(p Position) {
+func (s *snapshots) addFile(p raftlog.Position) {
 	if !slices.Contains(s.files, p) {
 		s.files = append(s.files, p)
 	}
-	s.fileless = slices.DeleteFunc(s.fileless, func(other Position) bool { return other == p })
+	s.fileless = slices.DeleteFunc(s.fileless, func(other raftlog.Position) bool { return other == p })
 }
 
 // addRecord notes that a snapshot has a record in a segment of the WAL.
-func (s *snapshots) addRecord(p Position, segment string) {
+func (s *snapshots) addRecord(p raftlog.Position, segment string) {
 	s.recorded[p] = cmp.Or(s.recorded[p], segment)
 	if !slices.Contains(s.files, p) && !obsolete(p, s.files) {
 		s.fileless = append(s.fileless, p)
 	}
 }
 
-func (s *snapshots) hasRecord(p Position) bool {
+func (s *snapshots) hasRecord(p raftlog.Position) bool {
 	_, ok := s.recorded[p]
 	return ok
 }
 
 // usable returns the snapshots that a restart can load if the WAL has this commit index.
-func (s *snapshots) usable(commit uint64) (all []Position) {
+func (s *snapshots) usable(commit uint64) (all []raftlog.Position) {
 	for _, p := range s.files {
 		if p.Index <= commit && s.hasRecord(p) {
 			all = append(all, p)
@@ -99,7 +101,7 @@ func (s *snapshots) usable(commit uint64) (all []Position) {
 }
 
 // beforeWAL returns the snapshots whose records are purged. A restart can load neither them nor an older one.
-func (s *snapshots) beforeWAL() (all []Position) {
+func (s *snapshots) beforeWAL() (all []raftlog.Position) {
 	for _, p := range s.files {
 		if p.Index < s.walBegins && !s.hasRecord(p) {
 			all = append(all, p)
@@ -110,7 +112,7 @@ func (s *snapshots) beforeWAL() (all []Position) {
 
 // obsolete reports whether keptSnapshots of the others are newer than p. A restart chooses a snapshot by its index,
 // and NewestSnapshot by its term, so a newer one must come first for both.
-func obsolete(p Position, others []Position) bool {
+func obsolete(p raftlog.Position, others []raftlog.Position) bool {
 	newer := 0
 	for _, other := range others {
 		if other.Index > p.Index && other.Term >= p.Term {
@@ -126,7 +128,7 @@ func obsolete(p Position, others []Position) bool {
 // If the node skips fsyncs, a loss of power can remove the newer snapshots. So the fsynced files stay then.
 func (f *Files) purge() {
 	counted := append(f.snapshots.usable(f.holds.Commit), f.snapshots.beforeWAL()...)
-	f.snapshots.files = slices.DeleteFunc(f.snapshots.files, func(p Position) bool {
+	f.snapshots.files = slices.DeleteFunc(f.snapshots.files, func(p raftlog.Position) bool {
 		if !obsolete(p, counted) {
 			return false
 		}
@@ -144,7 +146,7 @@ func (f *Files) purge() {
 
 // purgedAt has the snapshot and the last segment of the previous purgeWAL. No segment becomes obsolete until one changes.
 type purgedAt struct {
-	snapshot Position
+	snapshot raftlog.Position
 	segment  string
 }
 
@@ -154,7 +156,7 @@ type purgedAt struct {
 //
 // etcd's server removes unlocked segments in the background. That is not safe here: a node that stops loses its locks while
 // the process goes on. Also, the WAL does not always lock the segment that has the snapshot's record.
-func (f *Files) purgeWAL(snapshot Position) {
+func (f *Files) purgeWAL(snapshot raftlog.Position) {
 	now := purgedAt{snapshot, f.tail.segment}
 	if snapshot.Index == 0 || f.purged == now {
 		return

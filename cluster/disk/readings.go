@@ -3,6 +3,7 @@ package disk
 import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/say"
 )
 
@@ -64,17 +65,17 @@ func (l *Listing) warnings() (all []*say.Text) {
 }
 
 // newestIntact returns the snapshot that Snapshotter.Load returns, zero for none. That function goes by the names.
-func (l *Listing) newestIntact() Position {
+func (l *Listing) newestIntact() raftlog.Position {
 	var newest SnapshotFile
 	for _, s := range l.Snapshots {
 		if s.damage == nil && s.Index > 0 && s.Name > newest.Name {
 			newest = s
 		}
 	}
-	return Position{newest.Term, newest.Index}
+	return raftlog.At(newest.Term, newest.Index)
 }
 
-func saySnapshot(p Position) *say.Text {
+func saySnapshot(p raftlog.Position) *say.Text {
 	if p.Index == 0 {
 		return say.New("no snapshot")
 	}

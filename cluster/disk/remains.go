@@ -5,6 +5,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/view"
 )
 
@@ -15,7 +16,7 @@ type outline struct {
 	// reads them again once a snapshot covers the entry that has replaced them: see stale.
 	written []run
 	// snapshot is the one that a restart loads. The other fields describe the log that it reads after this snapshot.
-	snapshot Position
+	snapshot raftlog.Position
 	// last is the index of the last entry, or of the snapshot.
 	last uint64
 	// terms shares its array with older Remains, so its elements never change.
@@ -33,7 +34,7 @@ type run struct{ term, first, last uint64 }
 func outlineOf(records []Record) (o outline) {
 	for i := range records {
 		if r := &records[i]; r.Kind == KindEntry {
-			o.add(Position{r.Term, r.Index})
+			o.add(raftlog.At(r.Term, r.Index))
 		}
 	}
 	return o
@@ -42,11 +43,11 @@ func outlineOf(records []Record) (o outline) {
 // addAll notes entries that were written.
 func (o *outline) addAll(entries []raftpb.Entry) {
 	for i := range entries {
-		o.add(Position{entries[i].Term, entries[i].Index})
+		o.add(raftlog.At(entries[i].Term, entries[i].Index))
 	}
 }
 
-func (o *outline) add(entry Position) {
+func (o *outline) add(entry raftlog.Position) {
 	r := run{entry.Term, entry.Index, entry.Index}
 	o.read(r)
 	if n := len(o.written); n > 0 && o.written[n-1].term == r.term && o.written[n-1].last+1 == r.first {
@@ -73,7 +74,7 @@ func (o *outline) read(r run) {
 }
 
 // readAfter reads the log again, after a newer snapshot.
-func (o *outline) readAfter(snapshot Position) {
+func (o *outline) readAfter(snapshot raftlog.Position) {
 	written := slices.DeleteFunc(o.written, func(r run) bool { return r.last <= snapshot.Index })
 	*o = outline{written: written, snapshot: snapshot, last: snapshot.Index, keepsStale: o.keepsStale}
 	for _, r := range written {
@@ -82,7 +83,7 @@ func (o *outline) readAfter(snapshot Position) {
 }
 
 // remains returns what a restart reads if the files have a HardState and a snapshot. files has all snapshot files.
-func (o *outline) remains(hs raftpb.HardState, snapshot Position, files []Position) *view.Remains {
+func (o *outline) remains(hs raftpb.HardState, snapshot raftlog.Position, files []raftlog.Position) *view.Remains {
 	if snapshot != o.snapshot {
 		o.readAfter(snapshot)
 	}
@@ -119,7 +120,7 @@ func (f *Files) updateRemains(hs raftpb.HardState) {
 
 // newestValid returns the newest snapshot that has a record and a file, and the newest one that has only a record. It
 // ignores those after the commit index. A zero Position stands for none.
-func (s *snapshots) newestValid(commit uint64) (withFile, withoutFile Position) {
+func (s *snapshots) newestValid(commit uint64) (withFile, withoutFile raftlog.Position) {
 	for _, p := range s.files {
 		if p.Index <= commit && p.Index > withFile.Index && s.hasRecord(p) {
 			withFile = p

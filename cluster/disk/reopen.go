@@ -9,6 +9,7 @@ import (
 	"go.etcd.io/etcd/server/v3/wal/walpb"
 	"go.uber.org/zap"
 
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -36,7 +37,7 @@ func (d *Directory) Reopen(id view.NodeID) (*Files, Recovered, error) {
 
 // HasSnapshotAbove reports whether a snapshot with a higher index has a file or a record.
 func (f *Files) HasSnapshotAbove(index uint64) bool {
-	isAbove := func(p Position) bool { return p.Index > index }
+	isAbove := func(p raftlog.Position) bool { return p.Index > index }
 	return slices.ContainsFunc(f.snapshots.files, isAbove) || slices.ContainsFunc(f.snapshots.fileless, isAbove)
 }
 
@@ -86,7 +87,7 @@ func (f *Files) LoadSnapshot() (err error) {
 }
 
 // Snapshot returns the position of the snapshot that LoadSnapshot has loaded, zero for none.
-func (f *Files) Snapshot() Position { return f.opening.plan.Snapshot }
+func (f *Files) Snapshot() raftlog.Position { return f.opening.plan.Snapshot }
 
 // OpenWAL opens the WAL at the snapshot. Before that, it cuts off a torn record at the end.
 func (f *Files) OpenWAL() (err error) {

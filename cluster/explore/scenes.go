@@ -151,19 +151,19 @@ func (t toldRun) remarks(line int, told map[string]bool) (remarks []string) {
 	t.eachEvent(line, line+1, func(s *view.Step, e *view.Event) {
 		switch {
 		case e.Kind == view.RuleBroken && e.Node == 0:
-			once(s.Step, fmt.Sprintf("Each node %s.", e.Subject.(rule.Rule).Summary()))
+			once(s.Step, fmt.Sprintf("Each node %s.", e.Rule().Summary()))
 		case e.Kind == view.RuleBroken:
-			once(s.Step, fmt.Sprintf("%v %s.", e.Node, e.Subject.(rule.Rule).Summary()))
+			once(s.Step, fmt.Sprintf("%v %s.", e.Node, e.Rule().Summary()))
 		case e.Kind == view.Deviated:
 			once(e.Reason, fmt.Sprintf("%v.", e.Reason))
 		case e.Kind == view.Breached:
 			once(e.Reason, fmt.Sprintf("The breach: %v.", e.Reason))
-		case e.Kind == view.Omitted && e.Subject.(rule.Rule).Breaches() == 0:
+		case e.Kind == view.Omitted && e.Rule().Breaches() == 0:
 			once(e.Node, fmt.Sprintf("The breach: %v did not %v.", e.Node, e.Reason))
-		case e.Kind == view.Sent && sendsOldSnapshot(s.View.Node(e.Node), e.Subject.(*view.Ready)):
+		case e.Kind == view.Sent && sendsOldSnapshot(s.View.Node(e.Node), e.Ready()):
 			once(e.Node, fmt.Sprintf("The breach: %v %s.", e.Node, rule.SkipSnapshotConfState.Summary()))
-		case e.Kind == view.Violated && t.Found.afterSymptom && e.Subject.(*view.Violation).Property == view.StateMachineSafety:
-			once("symptom", fmt.Sprintf("The mistake shows at once, and the script expects that: %v. The harm comes later.", e.Subject.(*view.Violation).Text))
+		case e.Kind == view.Violated && t.Found.afterSymptom && e.Violation().Property == view.StateMachineSafety:
+			once("symptom", fmt.Sprintf("The mistake shows at once, and the script expects that: %v. The harm comes later.", e.Violation().Text))
 		case s.Message != nil && hasNumber:
 			once(s.Step, fmt.Sprintf("#%d is %v.", s.Message.ID, s.Message))
 		}

@@ -26,11 +26,9 @@ type happening struct {
 	before, step *view.Step
 }
 
-func (h happening) message() *view.Message { return h.Subject.(*view.Message) }
-
 // describe names the event's message: "MsgApp from n1 to n2".
 func (h happening) describe() string {
-	m := h.message()
+	m := h.Message()
 	return fmt.Sprintf("%v from %v to %v", m.Type, m.From, m.To)
 }
 
@@ -59,7 +57,7 @@ var sentences = map[view.EventKind]func(happening) string{
 		return onlyIf(isNews, "%v commits up to index %d", h.Node, h.Index)
 	},
 	view.Applied: func(h happening) string {
-		return fmt.Sprintf("%v applies %v", h.Node, view.SayEntry(h.Subject.(*raftpb.Entry)))
+		return fmt.Sprintf("%v applies %v", h.Node, view.SayEntry(h.Entry()))
 	},
 	view.ConfigProposed: func(h happening) string { return fmt.Sprintf("%v proposes a change: %v", h.Node, h.Reason) },
 	view.ConfigChanged: func(h happening) string {
@@ -68,7 +66,7 @@ var sentences = map[view.EventKind]func(happening) string{
 	},
 	view.TriggeredSnapshot: func(h happening) string { return fmt.Sprintf("%v takes a snapshot at index %d", h.Node, h.Index) },
 	view.Ignored: func(h happening) string {
-		return onlyIf(h.message().Snapshot != nil, "%v ignores the snapshot: %v", h.Node, h.Reason)
+		return onlyIf(h.Message().Snapshot != nil, "%v ignores the snapshot: %v", h.Node, h.Reason)
 	},
 	view.Dropped:         func(h happening) string { return "The " + h.describe() + " is lost" },
 	view.Duplicated:      func(h happening) string { return "The network duplicates the " + h.describe() },
@@ -78,16 +76,16 @@ var sentences = map[view.EventKind]func(happening) string{
 		return onlyIf(h.step.Refusal() != nil, "%v refuses: %v", h.Node, h.Reason)
 	},
 	view.LaneStalled: func(h happening) string {
-		return fmt.Sprintf("The %v of %v stalls", h.Subject.(view.Lane).Title(), h.Node)
+		return fmt.Sprintf("The %v of %v stalls", h.Lane().Title(), h.Node)
 	},
 	view.LaneResumed: func(h happening) string {
-		return fmt.Sprintf("The %v of %v continues", h.Subject.(view.Lane).Title(), h.Node)
+		return fmt.Sprintf("The %v of %v continues", h.Lane().Title(), h.Node)
 	},
 	view.Stopped: func(h happening) string { return fmt.Sprintf("%v stops", h.Node) },
 }
 
 func tellRole(h happening) string {
-	switch h.Subject {
+	switch h.Role() {
 	case view.Candidate:
 		return fmt.Sprintf("%v campaigns in term %d", h.Node, h.Term)
 	case view.Leader:
@@ -122,7 +120,7 @@ func tellStart(h happening) string {
 }
 
 func tellRequest(h happening) string {
-	r := h.Subject.(*view.Request)
+	r := h.Request()
 	if r.Kind == view.PutRequest {
 		return fmt.Sprintf("A client asks %v to put %s=%s", h.Node, r.Key, r.Value)
 	}
@@ -130,7 +128,7 @@ func tellRequest(h happening) string {
 }
 
 func tellAnswer(h happening) string {
-	r := h.Subject.(*view.Request)
+	r := h.Request()
 	switch {
 	case r.Kind == view.PutRequest:
 		return fmt.Sprintf("%v tells the client that %s=%s is written", h.Node, r.Key, r.Value)
@@ -144,7 +142,7 @@ func tellAnswer(h happening) string {
 func tellSent(h happening) string {
 	var parts []string
 	n := h.step.View.Node(h.Node)
-	for _, m := range h.Subject.(*view.Ready).Messages {
+	for _, m := range h.Ready().Messages {
 		switch {
 		case m.Snapshot != nil:
 			parts = append(parts, fmt.Sprintf("%v sends %v a snapshot at index %d", h.Node, m.To, m.Snapshot.Index))
@@ -157,7 +155,7 @@ func tellSent(h happening) string {
 
 // tellSaved tells of the entries that a follower saves.
 func tellSaved(h happening) string {
-	entries := h.Subject.(*view.Ready).Entries
+	entries := h.Ready().Entries
 	if len(entries) == 0 || h.step.View.Node(h.Node).Role != view.Follower {
 		return ""
 	}
@@ -166,7 +164,7 @@ func tellSaved(h happening) string {
 
 // tellLateMessage tells of a message about a read that reaches a leader after another node was elected.
 func tellLateMessage(h happening) string {
-	n, m := h.before.View.Node(h.Node), h.message()
+	n, m := h.before.View.Node(h.Node), h.Message()
 	isReplaced := engine.IsLeader(n) && h.before.Leader() != n.ID
 	isAboutRead := m.Type == raftpb.MsgReadIndex || m.Type == raftpb.MsgHeartbeatResp && m.Context != ""
 	return onlyIf(isReplaced && isAboutRead, "%v still leads term %d, and gets a %v from %v", n.ID, n.Term, m.Type, m.From)

@@ -65,7 +65,7 @@ func (o *Options) situations() []situation {
 // scripts returns the lines of each run of a situation, without the setup.
 func (s situation) scripts(nodes int) (all [][]string) {
 	ids := setting.Settings{Nodes: nodes}.NodeIDs()
-	majority := nodes/2 + 1
+	majority := view.Quorum(nodes)
 	repeated := map[string][]view.NodeID{"{all}": ids, "{each}": ids[min(1, nodes-1):majority]}
 	named := strings.NewReplacer("{last}", engine.ListOf(ids[nodes-1:]), "{others}", engine.ListOf(ids[:nodes-1]), "{away}", engine.ListOf(ids[majority:]))
 	var lines []string

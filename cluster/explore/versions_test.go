@@ -35,7 +35,7 @@ func TestTheOutlineOfRaft37IsTheReadyThatIsTakenNext(t *testing.T) {
 			if step.Kind != view.KindTake || step.Events[0].Kind != view.Took {
 				continue
 			}
-			n, rd := l.Step(at-1).View.Node(step.Node), step.Events[0].Subject.(*view.Ready)
+			n, rd := l.Step(at-1).View.Node(step.Node), step.Events[0].Ready()
 			got, want := describe(n.Outline(), n.Waiting.Messages.Groups(), n.Waiting.Reads), describe(rd, rd.MessageGroups(), len(rd.ReadStates))
 			if got != want {
 				t.Fatalf("seed %d, step %d: the outline is\n%s, but the Ready is\n%s", seed, at, got, want)

@@ -12,6 +12,7 @@ import (
 	"raftviz/cluster/disk"
 	"raftviz/cluster/node"
 	"raftviz/cluster/repair"
+	"raftviz/cluster/safety"
 	"raftviz/cluster/say"
 	"raftviz/cluster/sim"
 	"raftviz/cluster/view"
@@ -155,4 +156,10 @@ func RestartFrom(c *sim.Cluster, id view.NodeID, from *Copy) error {
 	}
 	c.Log.Emit(view.Event{Kind: view.Noted, Node: id, Reason: say.New("%v got a copy of the files in %s", id, from.Dir)})
 	return act.Restart(c, id)
+}
+
+// findLoss returns what the log kept lacks of a log whose entries are all committed.
+func findLoss(committed, kept *view.Log) safety.Loss {
+	loss := repair.Lost([]repair.Source{{Log: committed, Committed: committed.Last()}}, kept)
+	return safety.Loss{Entries: loss.Entries, Writes: loss.Writes, AtLeast: loss.AtLeast()}
 }

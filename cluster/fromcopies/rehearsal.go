@@ -122,13 +122,13 @@ func (rh *rehearsal) BeforeStep() {
 			a.Kind = repair.Stop
 		case e.Kind == view.Wiped:
 			a.Kind = repair.Wipe
-		case e.Kind == view.Started && e.Subject == view.StartFromFiles:
+		case e.StartedAs(view.StartFromFiles):
 			a.Kind = repair.Start
-		case e.Kind == view.Started && e.Subject != view.StartAlone:
+		case e.Kind == view.Started && !e.StartedAs(view.StartAlone):
 			a.Kind = repair.Join
 		case e.Kind == view.TransferStarted:
 			a.Kind, a.Member, a.Via = repair.Transfer, e.Peer, e.Node
-		case e.Kind == view.RoleChanged && e.Subject == view.Leader:
+		case e.Became(view.Leader):
 			a.Kind, rh.electedAt[e.Node] = repair.Elected, rh.sim.Log.Tick
 		default:
 			continue
@@ -197,6 +197,9 @@ func (rh *rehearsal) CannotForce(id view.NodeID, r *disk.Recovered) error {
 	}
 	return nil
 }
+
+// RefusesWrites names an active alarm.
+func (rh *rehearsal) RefusesWrites(m *sim.Member) *say.Text { return repair.Alarmed(m.Now.KV) }
 
 // AfterTick lets a leader revoke the leases that no client has renewed. A new leader gives each lease its whole TTL
 // and an election timeout (lessor.Promote).

@@ -200,15 +200,15 @@ func (sv *server) beginHere() error {
 			sv.sim.Log.Emit(view.Event{Kind: view.Noted, Node: c.ID, Reason: say.New("%v is down, and the lab has no copy of its files", c.ID)})
 		}
 	}
-	sv.sim.Log.Safety.SetCommittedBefore(newest.ID, newest.committed())
+	sv.sim.Log.Safety.SetCommittedBefore(newest.ID, newest.committed(), findLoss)
 	for _, m := range sv.sim.Members.All {
 		sv.sim.Log.Change(&m.Now)
 		if m.Node == nil {
 			continue
 		}
-		sv.sim.Log.Emit(view.Event{Kind: view.Started, Node: m.ID, Index: m.Now.Log.Last(), Subject: view.StartFromFiles})
+		sv.sim.Log.Emit(view.Event{Kind: view.Started, Node: m.ID, Index: m.Now.Log.Last()}.About(view.StartFromFiles))
 		if m.Now.Role == view.Leader {
-			sv.sim.Log.Emit(view.Event{Kind: view.RoleChanged, Node: m.ID, Term: m.Now.Term, Subject: view.Leader})
+			sv.sim.Log.Emit(view.Event{Kind: view.RoleChanged, Node: m.ID, Term: m.Now.Term}.About(view.Leader))
 		}
 	}
 	err := sv.sim.Log.Record(view.Step{Kind: view.KindStart})

@@ -76,7 +76,7 @@ func takenIn(s *view.Step, id view.NodeID) *view.Ready {
 	}
 	for i := range s.Events {
 		if s.Events[i].Kind == view.Took {
-			return s.Events[i].Subject.(*view.Ready)
+			return s.Events[i].Ready()
 		}
 	}
 	return nil

@@ -14,7 +14,7 @@ func appendWaiting(h *History, snapshot *view.Snapshot) {
 }
 
 func appendTake(h *History, rd *view.Ready) {
-	h.Append(&view.Step{View: view.View{Step: h.Len(), Nodes: []*view.Node{{ID: 1}}}, Node: 1, Events: []view.Event{{Kind: view.Took, Subject: rd}}})
+	h.Append(&view.Step{View: view.View{Step: h.Len(), Nodes: []*view.Node{{ID: 1}}}, Node: 1, Events: []view.Event{view.Event{Kind: view.Took}.About(rd)}})
 }
 
 func TestOnlyTheQueuesThatALaterReadyLacksAreKept(t *testing.T) {

@@ -59,7 +59,7 @@ func (n *Node) SendSnapshot(to view.NodeID) error {
 		Type: raftpb.MsgSnap, From: uint64(n.cfg.ID), To: uint64(to), Term: n.seen.term, Snapshot: snapshot,
 	})
 	m.ByHand = true
-	n.emit(view.Event{Kind: view.SentByHand, Peer: to, Subject: m})
+	n.emit(view.Event{Kind: view.SentByHand, Peer: to}.About(m))
 	n.cfg.Send([]*view.Message{m})
 	return nil
 }

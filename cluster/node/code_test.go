@@ -27,7 +27,7 @@ func TestAProgramChoosesTheStagesAndRulesOfEachReady(t *testing.T) {
 	n.Events()
 	receive(t, n, uncommitted(6))
 	took := n.Events()[0]
-	if plan := took.Subject.(*view.Ready).Plan; !slices.Equal(plan, stages) || n.applied != 6 {
+	if plan := took.Ready().Plan; !slices.Equal(plan, stages) || n.applied != 6 {
 		t.Errorf("the node has run %v and applied index %d, want %v and 6", plan, n.applied, stages)
 	}
 

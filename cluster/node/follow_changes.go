@@ -71,7 +71,7 @@ func (n *Node) skipChanges(count int) {
 // rejectChange notes that the program has rejected the oldest change.
 func (n *Node) rejectChange(reason *say.Text) {
 	f := n.follower
-	e := view.Event{Kind: view.ConfigRejected, Index: f.changes[0].Index, Reason: reason, Subject: f.changes[0]}
+	e := view.Event{Kind: view.ConfigRejected, Index: f.changes[0].Index, Reason: reason}.About(f.changes[0])
 	if n.whyImpossible(f.changes[0]) == nil {
 		e.SetRejectedByProgram()
 	}

@@ -33,7 +33,7 @@ func (n *Node) breaks(r rule.Rule) bool { return n.cfg.Broken.Has(r) || n.mistak
 
 // omit emits an event for something that the node does not do because it breaks a rule.
 func (n *Node) omit(r rule.Rule, format string, args ...any) {
-	n.emit(view.Event{Kind: view.Omitted, Subject: r, Reason: say.New(format, args...)})
+	n.emit(view.Event{Kind: view.Omitted, Reason: say.New(format, args...)}.About(r))
 }
 
 // fillStorageWithoutVote replaces fillStorage (rule.ForgetVoteOnRestart).
@@ -92,7 +92,7 @@ func (n *Node) receiveNil() error {
 	if raft.IsEmptySnap(s) {
 		n.mistakes.waitsForNil = false
 		if n.start == nil {
-			n.emit(view.Event{Kind: view.Recovered, Subject: view.LoadStore, Reason: say.New("received the nil that ends the replay, and serves clients now")})
+			n.emit(view.Event{Kind: view.Recovered, Reason: say.New("received the nil that ends the replay, and serves clients now")}.About(view.LoadStore))
 		}
 		return nil
 	}

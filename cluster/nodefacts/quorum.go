@@ -20,7 +20,7 @@ type half struct {
 }
 
 // need returns how many voters are a majority.
-func (h half) need() int { return len(h.voters)/2 + 1 }
+func (h half) need() int { return view.Quorum(len(h.voters)) }
 
 // have returns how many voters are reached.
 func (h half) have() int { return len(h.voters) - len(h.missing) }

@@ -89,7 +89,7 @@ func (g *Group) readAnswers(m *sim.Member) {
 			g.sim.Clients.Abandon(c.Say(), func(other *view.Request) bool { return other == r })
 		case !c.Succeeded(): // only the program knows what its error means
 			g.sim.Requests.Remove(r)
-			g.sim.Log.Emit(view.Event{Kind: view.Abandoned, Node: m.ID, Count: int32(c.Status), Subject: r, Reason: c.Say()})
+			g.sim.Log.Emit(view.Event{Kind: view.Abandoned, Node: m.ID, Count: int32(c.Status), Reason: c.Say()}.About(r))
 		case r == nil:
 			g.sim.Log.Emit(view.Event{Kind: view.Answered, Node: m.ID, Reason: c.Say()})
 		case r.Kind == view.PutRequest:
@@ -110,7 +110,7 @@ func (g *Group) valueAnswered(m *sim.Member, c *debuggee.Call) {
 		kind = view.Acknowledged
 		g.sim.Requests.Remove(c.Request)
 	}
-	g.sim.Log.Emit(view.Event{Kind: kind, Node: m.ID, Subject: &answer, Reason: c.Say()})
+	g.sim.Log.Emit(view.Event{Kind: kind, Node: m.ID, Reason: c.Say()}.About(&answer))
 }
 
 // putAnswered acknowledges a put that has asked to wait for its commit. The answer to a plain put promises nothing.
@@ -126,7 +126,7 @@ func (g *Group) putAnswered(m *sim.Member, c *debuggee.Call) {
 	}
 	g.running[m.ID].answeredEarly[r.ID] = true
 	g.earlyPuts = append(g.earlyPuts, r)
-	g.sim.Log.Emit(view.Event{Kind: view.Answered, Node: m.ID, Subject: r, Reason: say.New("%s, before its commit", c.Say())})
+	g.sim.Log.Emit(view.Event{Kind: view.Answered, Node: m.ID, Reason: say.New("%s, before its commit", c.Say())}.About(r))
 }
 
 // endEarlyPuts ends the plain puts that raft has returned as committed, once the program has called Advance.
@@ -143,7 +143,7 @@ func (g *Group) endEarlyPuts(m *sim.Member) {
 }
 
 func (g *Group) acknowledge(m *sim.Member, r *view.Request, how *say.Text) {
-	e := view.Event{Kind: view.Acknowledged, Node: m.ID, Subject: r, Reason: how}
+	e := view.Event{Kind: view.Acknowledged, Node: m.ID, Reason: how}.About(r)
 	if entry := g.Debuggee.EntryOf(r, m.Now.Log); entry != nil {
 		e.Term, e.Index = entry.Term, entry.Index
 	}

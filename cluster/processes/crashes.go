@@ -102,7 +102,8 @@ func (g runner) HasCodeFailed(n *view.Node) bool {
 // crashed records that a process has reached the line of its plan.
 func (g *Group) crashed(m *sim.Member, crash *debuggee.Crash) {
 	e := view.CrashedEvent(m.ID, false, 0)
-	e.Reason, e.Subject = say.New("crashed before %s", crash.At.String()), say.New("it has not reached its Ready loop")
+	e.Reason = say.New("crashed before %s", crash.At.String())
+	e.SetSubject(say.New("it has not reached its Ready loop"))
 	before, at := m.Now, len(g.sim.Log.Events)
 	g.sim.Log.Emit(e)
 	timing := g.sim.Log.ChangeTiming()
@@ -112,7 +113,7 @@ func (g *Group) crashed(m *sim.Member, crash *debuggee.Crash) {
 	}
 	g.sim.Host.Down(m, nil)
 	if before.Up {
-		g.sim.Log.Events[at].Subject = view.SayCrashLoss(&before, &m.Now, false)
+		g.sim.Log.Events[at].SetSubject(view.SayCrashLoss(&before, &m.Now, false))
 	}
 }
 

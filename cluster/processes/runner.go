@@ -141,7 +141,7 @@ func (g *Group) stopped(m *sim.Member, why error) {
 	}
 	e := view.StoppedEvent(m.ID, view.StoppedByFailure, reason)
 	if hasExited && exit.Place != nil {
-		e.Subject = exit.Place
+		e.SetSubject(exit.Place)
 	}
 	g.sim.Log.Emit(e)
 	g.sim.Host.Down(m, reason)
@@ -181,7 +181,7 @@ func (g runner) BeforeStep() {
 	}
 	for _, e := range g.sim.Log.Events {
 		if e.Kind == view.Duplicated {
-			g.Debuggee.Duplicate(e.Subject.(*view.Message).ID, int(e.Count))
+			g.Debuggee.Duplicate(e.Message().ID, e.CopyID())
 		}
 	}
 	g.dropMissedCrashes()

@@ -21,7 +21,7 @@ func (w *testLive) keptPutBytes() (bytes int) {
 	w.Kept().Walk(0, func(_ int, events []view.Event) bool {
 		for _, e := range events {
 			if e.Kind == view.Proposed {
-				bytes += pending.Size(e.Subject.(*view.Request))
+				bytes += pending.Size(e.Request())
 			}
 		}
 		return true

@@ -216,16 +216,17 @@ func (f *RemoteFeed) number(m *view.Message) {
 
 // event adds an event to the current step.
 func (f *RemoteFeed) event(e view.Event) {
-	switch subject := e.Subject.(type) {
-	case *view.Message:
-		f.number(subject)
+	if m := e.Message(); m != nil {
+		f.number(m)
 		if e.Kind == view.Lost || e.Kind == view.Dropped {
-			f.driver.matcher.lost(subject)
+			f.driver.matcher.lost(m)
 		}
-	case *view.Ready:
-		f.numberAll(subject)
-	case *view.Request:
-		e.Subject = f.request(e.Kind, subject)
+	}
+	if rd := e.Ready(); rd != nil {
+		f.numberAll(rd)
+	}
+	if r := e.Request(); r != nil {
+		e.SetSubject(f.request(e.Kind, r))
 	}
 	f.driver.sim.Log.Emit(e)
 }
@@ -237,7 +238,7 @@ func (f *RemoteFeed) forgetRefused() {
 		return
 	}
 	for _, e := range events {
-		if r, ok := e.Subject.(*view.Request); ok && e.Kind == view.Proposed {
+		if r := e.Request(); r != nil && e.Kind == view.Proposed {
 			delete(f.requests, r.ID)
 		}
 	}

@@ -71,10 +71,10 @@ func (d *Driver) noteAnswers() {
 	for i, e := range d.sim.Log.Events {
 		switch e.Kind {
 		case view.Acknowledged, view.Abandoned:
-			d.answer(e.Subject.(*view.Request), e.Reason)
+			d.answer(e.Request(), e.Reason)
 		case view.Refused:
 			for _, asked := range d.sim.Log.Events[:i] {
-				if r, _ := asked.Subject.(*view.Request); asked.Kind == view.Proposed && d.sim.Requests.Find(r.ID) == nil { // raft has dropped it
+				if r := asked.Request(); asked.Kind == view.Proposed && d.sim.Requests.Find(r.ID) == nil { // raft has dropped it
 					d.answer(r, e.Reason)
 				}
 			}

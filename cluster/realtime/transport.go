@@ -85,7 +85,7 @@ func (d *Driver) loseOverdue() {
 // raft, because the transport does that.
 func (d *Driver) loseOnWire(i int, why *say.Text) {
 	m := d.sim.Net.Remove(i).Message
-	d.sim.Log.Emit(view.Event{Kind: view.Lost, Node: m.From, Peer: m.To, Reason: why, Subject: m})
+	d.sim.Log.Emit(view.Event{Kind: view.Lost, Node: m.From, Peer: m.To, Reason: why}.About(m))
 	d.sim.Clients.AbandonRead(m, why)
 }
 
@@ -95,7 +95,7 @@ func (d mode) Deliver(i int) error {
 	if transit.Sender != 0 { // its delay ends now
 		d.sim.Net.Postpone(i, view.OnWire)
 		d.post(transit.Sender, i)
-		d.sim.Log.Emit(view.Event{Kind: view.Delayed, Node: m.From, Peer: m.To, Count: int32(d.sim.Log.Tick), Subject: m})
+		d.sim.Log.Emit(view.Event{Kind: view.Delayed, Node: m.From, Peer: m.To, Count: int32(d.sim.Log.Tick)}.About(m))
 		return d.sim.Log.Record(view.Step{Kind: view.KindNetwork, Message: m})
 	}
 	// The message has arrived and was admitted, but the node's state can have changed since.
@@ -156,7 +156,7 @@ func (d *Driver) receive(m *raftpb.Message) error {
 	if i < 0 {
 		msg.ID = d.matcher.match(msg, false, d.sim.Wire.Number)
 		if why := d.sim.Net.Links().Between(msg.From, msg.To); why != nil && !d.outside.Local(msg.From) {
-			d.sim.Log.Emit(view.Event{Kind: view.Lost, Node: msg.From, Peer: msg.To, Reason: why, Subject: msg})
+			d.sim.Log.Emit(view.Event{Kind: view.Lost, Node: msg.From, Peer: msg.To, Reason: why}.About(msg))
 			_ = d.sim.Log.Record(view.Step{Kind: view.KindNetwork, Node: msg.To, Message: msg})
 			return nil
 		}
@@ -170,7 +170,7 @@ func (d *Driver) receive(m *raftpb.Message) error {
 		msg = d.sim.Net.InFlight()[i].Message
 		d.sim.Net.Postpone(i, d.sim.Log.Tick)
 		d.sim.Net.SetTransit(msg.ID, network.Transit{Arrived: new(*m)})
-		d.sim.Log.Emit(view.Event{Kind: view.Arrived, Node: msg.To, Peer: msg.From, Subject: msg})
+		d.sim.Log.Emit(view.Event{Kind: view.Arrived, Node: msg.To, Peer: msg.From}.About(msg))
 		_ = d.sim.Log.Record(view.Step{Kind: view.KindNetwork, Node: msg.To, Message: msg})
 	case refused != nil:
 		_ = d.reject(i, refused)

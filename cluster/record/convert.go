@@ -136,15 +136,17 @@ func EventWithoutText(e view.Event) Event {
 		Event: e.Kind.String(), Node: ID(e.Node), Peer: ID(e.Peer), Term: e.Term, Index: e.Index,
 		Count: int(e.Count), Bytes: int(e.Bytes), Synced: e.Synced,
 	}
-	switch subject := e.Subject.(type) {
-	case *view.Message:
-		out.Message = subject.ID
-	case *view.Request:
-		out.Request = subject.ID
-	case *raftpb.Entry:
-		out.Term, out.Index = subject.Term, subject.Index
-	case *view.Ready:
-		out.Index = uint64(subject.Number)
+	if m := e.Message(); m != nil {
+		out.Message = m.ID
+	}
+	if r := e.Request(); r != nil {
+		out.Request = r.ID
+	}
+	if entry := e.Entry(); entry != nil {
+		out.Term, out.Index = entry.Term, entry.Index
+	}
+	if rd := e.Ready(); rd != nil {
+		out.Index = uint64(rd.Number)
 	}
 	return out
 }

@@ -51,7 +51,7 @@ type ReadState struct {
 // toTakenReady converts the Ready that a step has taken. It returns nil if there is none.
 func toTakenReady(s *view.Step) *Ready {
 	for _, e := range s.Events {
-		if rd, ok := e.Subject.(*view.Ready); ok && e.Kind == view.Took {
+		if rd := e.Ready(); rd != nil && e.Kind == view.Took {
 			return toReady(rd)
 		}
 	}

@@ -26,7 +26,7 @@ type need struct {
 	facts view.Facts
 	// inferred is set if the local nodes know the field of a node in another process.
 	inferred bool
-	// backlog is set if the field comes from view.Node.Backlog, which a watched process of another release does not send.
+	// backlog is set if the field comes from view.Node.Backlog, which a user's program has while it is up.
 	backlog bool
 	// stepped is set if the field is known for a user's program in a lab, although its stages are not.
 	stepped bool
@@ -59,16 +59,12 @@ var needs = sync.OnceValue(func() map[string]need {
 // "kv" or "disk.last". Knows returns true for other names.
 func Knows(n *view.Node, field string) bool {
 	elsewhere := n.Remote && !n.Watched
-	lacksBacklog := n.Up && n.Backlog == nil
-	if n.Unknown == 0 && !elsewhere && !lacksBacklog {
+	if n.Unknown == 0 && !elsewhere {
 		return true
 	}
 	outer, _, _ := strings.Cut(field, ".")
 	need := needs()[outer]
 	if elsewhere && need.facts != 0 && !need.inferred {
-		return false
-	}
-	if need.backlog && lacksBacklog {
 		return false
 	}
 	if n.Kind == view.SteppedProgram && (need.stepped || need.backlog && n.Up) {

@@ -53,7 +53,7 @@ func (r *Rehearsal) strictCheck(a *Action) (refused, doubt *say.Text) {
 	case Promote:
 		started++
 	}
-	switch quorum := after/2 + 1; {
+	switch quorum := view.Quorum(after); {
 	case a.Kind != AddLearner && started < quorum:
 		return say.New("etcd answers \"not enough started members\": %d voters have ever started, and the change needs %d", started, quorum), nil
 	case a.Kind == Promote, a.Kind == Remove && !connected(id):

@@ -1,7 +1,6 @@
 package safety
 
 import (
-	"raftviz/cluster/repair"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -14,11 +13,23 @@ type beforeStart struct {
 	// not start from such files.
 	node view.NodeID
 	log  *view.Log
+	// findLoss compares log with that of a new leader.
+	findLoss func(committed, kept *view.Log) Loss
+}
+
+// Loss is what a log lacks of the committed entries of another log.
+type Loss struct {
+	// Entries is the number of missing entries. Writes has those that write keys.
+	Entries int
+	Writes  view.Writes
+	// AtLeast is set if more than Writes can be missing.
+	AtLeast bool
 }
 
 // SetCommittedBefore says which entries were committed before the first step: all entries in log, which is from node.
-func (c *Checker) SetCommittedBefore(node view.NodeID, log *view.Log) {
-	c.beforeStart = beforeStart{node, log}
+// findLoss tells which of them another log lacks.
+func (c *Checker) SetCommittedBefore(node view.NodeID, log *view.Log, findLoss func(committed, kept *view.Log) Loss) {
+	c.beforeStart = beforeStart{node, log, findLoss}
 }
 
 // elected checks that a new leader has all these writes. It reports each lost write once.
@@ -26,7 +37,7 @@ func (p *beforeStart) elected(c *Checker, n *view.Node) {
 	if p.log == nil {
 		return
 	}
-	loss := repair.Lost([]repair.Source{{ID: p.node, Log: p.log, Committed: p.log.Last()}}, n.Log)
+	loss := p.findLoss(p.log, n.Log)
 	if loss.Entries == 0 {
 		return
 	}
@@ -39,7 +50,7 @@ func (p *beforeStart) elected(c *Checker, n *view.Node) {
 	if lost.Count == 1 {
 		count = say.New("1 write")
 	}
-	if loss.AtLeast() {
+	if loss.AtLeast {
 		count = say.New("at least %v", count)
 	}
 	c.report(view.Violation{

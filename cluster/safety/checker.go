@@ -235,7 +235,7 @@ func (c *Checker) event(e *view.Event) {
 	case view.KeptStore:
 		c.machines.machine(e.Node).kept = e
 	case view.Applied, view.ConfigChanged, view.ConfigRejected, view.Undecodable:
-		entry := e.Subject.(*raftpb.Entry)
+		entry := e.Entry()
 		if log := c.log(e.Node); log.Holds(entry) {
 			entry = log.Entry(entry.Index) // the event's entry would keep a whole slice of raft's in memory
 		}
@@ -244,9 +244,9 @@ func (c *Checker) event(e *view.Event) {
 	case view.RuleBroken, view.Wiped:
 		c.unsaved.hasOtherCause = true
 	case view.Lost:
-		c.refused(e.Subject.(*view.Message))
+		c.refused(e.Message())
 	case view.Acknowledged:
-		if r := e.Subject.(*view.Request); r.Kind == view.PutRequest {
+		if r := e.Request(); r.Kind == view.PutRequest {
 			c.durability.acknowledged(c, e, r)
 		}
 	}
@@ -269,7 +269,7 @@ func (c *Checker) eventOfProgram(e *view.Event) {
 			m.last = i
 		}
 	case view.Acknowledged:
-		if r := e.Subject.(*view.Request); r.Kind == view.PutRequest {
+		if r := e.Request(); r.Kind == view.PutRequest {
 			c.durability.acknowledged(c, e, r)
 		}
 	}

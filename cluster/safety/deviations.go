@@ -29,7 +29,7 @@ type deviation struct {
 }
 
 func (d deviation) text() *say.Text {
-	return say.New("%v in step %d: %s", d.event.Subject, d.step, d.event.Reason)
+	return say.New("%v in step %d: %s", d.event.Rule(), d.step, d.event.Reason)
 }
 
 // concerns reports whether the decision was about the election or the entry of a violation.
@@ -38,7 +38,7 @@ func (d deviation) concerns(v *view.Violation) bool {
 	if e.Term != 0 {
 		return e.Term == v.Term
 	}
-	return e.Index <= v.Index && v.Index < e.Index+uint64(e.Count)
+	return e.Index <= v.Index && v.Index < e.Index+uint64(e.EntryCount())
 }
 
 // note adds the decisions of a step, and finds those that count from this step on. was is the cluster before the step.
@@ -46,11 +46,11 @@ func (all *deviations) note(was *view.View, s *view.Step) {
 	var delivered *view.Message
 	for _, e := range s.Events {
 		if e.Kind == view.Delivered {
-			delivered = e.Subject.(*view.Message)
+			delivered = e.Message()
 		}
 	}
 	for _, e := range s.Events {
-		if e.Kind == view.Deviated && e.Subject != rule.FixedTimeout {
+		if e.Kind == view.Deviated && e.Rule() != rule.FixedTimeout {
 			*all = append(*all, deviation{event: e, step: s.View.Step, request: delivered})
 		}
 	}
@@ -71,7 +71,7 @@ func (all *deviations) note(was *view.View, s *view.Step) {
 
 // changesNode reports whether the node that has decided has changed its log or its commit index, or has won without a quorum.
 func (d *deviation) changesNode(before, after *view.Node) bool {
-	if d.event.Subject == rule.MinorityElect {
+	if d.event.Rule() == rule.MinorityElect {
 		return leads(after)
 	}
 	changesLog := after.Log.DiffersAt(before.Log) <= max(before.Log.Last(), after.Log.Last())

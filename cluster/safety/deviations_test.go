@@ -21,7 +21,7 @@ func hasSuspect(deliveries []delivery) bool {
 	var all deviations
 	for i, d := range deliveries {
 		s := &view.Step{View: view.View{Step: i + 1, Nodes: []*view.Node{d.now}}, Node: d.now.ID}
-		s.Events = []view.Event{{Kind: view.Delivered, Subject: &d.message}, d.deviation}
+		s.Events = []view.Event{view.Event{Kind: view.Delivered}.About(&d.message), d.deviation}
 		all.note(&view.View{Nodes: []*view.Node{d.was}}, s)
 	}
 	return all.suspect(len(deliveries)) != nil
@@ -32,7 +32,7 @@ func TestOnlyADeviationThatCountsIsACause(t *testing.T) {
 	n2, n1, candidate := follower(2, 2, log), leading(1, 2, log), follower(1, 2, log)
 	candidate.Role = view.Candidate
 	decides := func(r rule.Rule, request raftpb.MessageType, now *view.Node) delivery {
-		e := view.Event{Kind: view.Deviated, Node: 2, Peer: 1, Term: 2, Subject: r}
+		e := view.Event{Kind: view.Deviated, Node: 2, Peer: 1, Term: 2}.About(r)
 		return delivery{view.Message{Type: request, From: 1, To: 2, Term: 2, Index: 1}, n2, now, e}
 	}
 	answers := func(answer raftpb.MessageType, from view.NodeID, was, now *view.Node) delivery {

@@ -141,7 +141,7 @@ func applies(n *view.Node, indices ...uint64) frame {
 	f := left(n)
 	for _, i := range indices {
 		n.Applied = i
-		f.events = append(f.events, view.Event{Kind: view.Applied, Node: n.ID, Index: i, Subject: n.Log.Entry(i)})
+		f.events = append(f.events, view.Event{Kind: view.Applied, Node: n.ID, Index: i}.About(n.Log.Entry(i)))
 	}
 	return f
 }
@@ -156,7 +156,7 @@ func acknowledges(n *view.Node, index, id uint64) frame {
 		panic(err)
 	}
 	r := &view.Request{ID: id, Kind: view.PutRequest, Node: n.ID, Key: put.Key, Value: put.Val}
-	f.events = append(f.events, view.Event{Kind: view.Acknowledged, Node: n.ID, Term: e.Term, Index: index, Subject: r})
+	f.events = append(f.events, view.Event{Kind: view.Acknowledged, Node: n.ID, Term: e.Term, Index: index}.About(r))
 	return f
 }
 
@@ -172,5 +172,5 @@ func appending(from view.NodeID, term, index, logTerm uint64, entries ...string)
 
 // loses returns a step in which a message is lost.
 func loses(m *view.Message) frame {
-	return frame{events: []view.Event{{Kind: view.Lost, Node: m.From, Peer: m.To, Subject: m}}}
+	return frame{events: []view.Event{view.Event{Kind: view.Lost, Node: m.From, Peer: m.To}.About(m)}}
 }

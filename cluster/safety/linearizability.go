@@ -65,18 +65,18 @@ func (p *linearizability) started(s *view.Step) {
 func (p *linearizability) event(c *Checker, e *view.Event) {
 	switch e.Kind {
 	case view.Proposed:
-		r := e.Subject.(*view.Request)
+		r := e.Request()
 		o := &operation{request: r}
 		setAt(p.operations, r.ID, o)
 		if r.Kind == view.ReadRequest {
 			o.readReached(c, r.Node)
 		}
 	case view.Delivered:
-		p.delivered(c, e.Subject.(*view.Message))
+		p.delivered(c, e.Message())
 	case view.Duplicated:
-		p.duplicated(e.Subject.(*view.Message))
+		p.duplicated(e.Message())
 	case view.Acknowledged:
-		r, index := e.Subject.(*view.Request), e.Index
+		r, index := e.Request(), e.Index
 		if r.Kind == view.ReadRequest {
 			index = c.machines.machine(r.Node).last
 		}

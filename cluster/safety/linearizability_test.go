@@ -54,7 +54,7 @@ func violations(start *view.Step, operations []testOperation) []string {
 				r.Kind, r.Value = view.ReadRequest, ""
 			}
 			if o.asked == step {
-				s.Events = append(s.Events, view.Event{Kind: view.Proposed, Subject: &r})
+				s.Events = append(s.Events, view.Event{Kind: view.Proposed}.About(&r))
 			}
 			if o.answered == step {
 				answered := r
@@ -143,8 +143,8 @@ func TestLinearizabilityUpToAStep(t *testing.T) {
 	r := view.Request{ID: 1, Kind: view.ReadRequest, Node: 1, Key: "x", Step: 1}
 	answered := r
 	answered.Value, answered.Found = "1", true
-	c.Check(stepWith(1, view.Event{Kind: view.Proposed, Subject: &r}))
-	c.Check(stepWith(2, view.Event{Kind: view.Acknowledged, Subject: &answered}))
+	c.Check(stepWith(1, view.Event{Kind: view.Proposed}.About(&r)))
+	c.Check(stepWith(2, view.Event{Kind: view.Acknowledged}.About(&answered)))
 	for at, want := range []int{0, 0, 1} {
 		if got := len(c.Linearizable(at)); got != want {
 			t.Errorf("%d violations up to step %d, want %d", got, at, want)
@@ -215,7 +215,7 @@ func TestLogOrderExplainsOverlappingPuts(t *testing.T) {
 		if i > puts {
 			r.Kind, r.Found = view.ReadRequest, true
 		}
-		c.Check(stepWith(i, view.Event{Kind: view.Proposed, Subject: &r}))
+		c.Check(stepWith(i, view.Event{Kind: view.Proposed}.About(&r)))
 		c.clients.answered(2*puts+i, uint64((i-1)%puts+1), &r)
 	}
 	r := c.clients.registers(4*puts, nil)[0]

@@ -168,7 +168,7 @@ func (p *recording) event(c *Checker, e *view.Event) {
 			p.voted(c, e.Node, e.Term, e.Peer)
 		}
 	case view.Sent:
-		for _, m := range e.Subject.(*view.Ready).Messages {
+		for _, m := range e.Ready().Messages {
 			if m.Type == raftpb.MsgVote {
 				p.voted(c, m.From, m.Term, m.From)
 			} else if m.Type == raftpb.MsgVoteResp && !m.Reject && foreign() {

@@ -47,7 +47,7 @@ func TestVotesOfARecording(t *testing.T) {
 	}
 	sends := func(kind raftpb.MessageType, to view.NodeID) frame {
 		rd := &view.Ready{Messages: []*view.Message{{Type: kind, From: 1, To: to, Term: 2}}}
-		return frame{[]*view.Node{inProgram}, []view.Event{{Kind: view.Sent, Node: 1, Subject: rd}}}
+		return frame{[]*view.Node{inProgram}, []view.Event{view.Event{Kind: view.Sent, Node: 1}.About(rd)}}
 	}
 	cases{
 		"the same vote twice":           {frames: []frame{votes(inLog, 2), votes(inLog, 2)}},

@@ -25,7 +25,7 @@ func (p *linearizability) findRepeats(was *view.View, s *view.Step) {
 		if e.Kind != view.Applied || was.Node(e.Node) == nil {
 			continue
 		}
-		entry := e.Subject.(*raftpb.Entry)
+		entry := e.Entry()
 		put, err := kv.Decode(entry.Data)
 		if err != nil {
 			continue

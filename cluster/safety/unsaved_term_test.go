@@ -18,7 +18,7 @@ func TestAWrongReadAfterATermWasWonTwiceHasThisCause(t *testing.T) {
 		left(down(1, logOf())),
 		left(leading(1, 2, logOf())),
 		left(leading(1, 2, logOf("2 x=2"))),
-		{events: []view.Event{{Kind: view.Proposed, Subject: read}, {Kind: view.Acknowledged, Subject: read}}},
+		{events: []view.Event{view.Event{Kind: view.Proposed}.About(read), view.Event{Kind: view.Acknowledged}.About(read)}},
 	} {
 		steps.check(f)
 	}

@@ -52,13 +52,13 @@ func (c *Comparison) Step(s *view.Step) {
 	for i := range s.Events {
 		switch e := &s.Events[i]; e.Kind {
 		case view.Took:
-			fmt.Fprintln(&c.output, describeReady(e.Subject.(*view.Ready)))
+			fmt.Fprintln(&c.output, describeReady(e.Ready()))
 		case view.SavedWAL:
-			for _, entry := range e.Subject.(*view.Ready).Entries {
+			for _, entry := range e.Ready().Entries {
 				c.written[written{e.Node, entry.Index}] = entry
 			}
 		case view.Delivered, view.Dropped, view.SentByHand:
-			fmt.Fprintln(&c.output, raft.DescribeMessage(node.ToMessage(e.Subject.(*view.Message)), noData))
+			fmt.Fprintln(&c.output, raft.DescribeMessage(node.ToMessage(e.Message()), noData))
 		}
 	}
 	if rd := s.AsyncReady(&c.before); rd != nil {

@@ -97,8 +97,8 @@ func (s *Session) parting(a, b *branch) (say.Sayer, error) {
 // the events as a reader sees them, and the whole values of requests.
 func sameEvents(x, y *view.Step) bool {
 	return sameAction(x, y) && slices.EqualFunc(x.Events, y.Events, func(e, f view.Event) bool {
-		p, _ := e.Subject.(*view.Request)
-		q, _ := f.Subject.(*view.Request)
+		p := e.Request()
+		q := f.Request()
 		sameRequest := p == nil || q == nil || p.Key == q.Key && p.Value == q.Value
 		return sameRequest && e.String() == f.String()
 	})

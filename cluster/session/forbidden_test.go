@@ -30,7 +30,7 @@ func effectOf(t *testing.T, line string) string {
 		return ""
 	}
 	e := s.Lab().Step(first).Events[0]
-	if r, ok := e.Subject.(*view.Request); ok {
+	if r := e.Request(); r != nil {
 		return "request " + r.Kind.String()
 	}
 	return e.Kind.String()

@@ -82,7 +82,7 @@ func (t onEvent) reason(_, after reading) *say.Text {
 // stopEvents has a function for each of command.StopEvents. It reports whether an event is of this kind. v is the
 // cluster after the event.
 var stopEvents = map[string]func(v *view.View, e *view.Event) bool{
-	command.Election:        func(_ *view.View, e *view.Event) bool { return e.Kind == view.RoleChanged && e.Subject == view.Leader },
+	command.Election:        func(_ *view.View, e *view.Event) bool { return e.Became(view.Leader) },
 	command.Acknowledgement: func(_ *view.View, e *view.Event) bool { return e.Kind == view.Acknowledged },
 	// The leader commits an entry first. When the followers raise their commit index later, no new entry is committed.
 	command.Commit: func(v *view.View, e *view.Event) bool {

@@ -6,7 +6,6 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/repair"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/kv"
@@ -27,7 +26,7 @@ func (cs *Clients) NewRequest(kind view.RequestKind, m *Member, key, value strin
 	if kind == view.PutRequest {
 		m.Traffic.Proposals++
 	}
-	cs.log.Emit(view.Event{Kind: view.Proposed, Node: m.ID, Subject: r})
+	cs.log.Emit(view.Event{Kind: view.Proposed, Node: m.ID}.About(r))
 	return r
 }
 
@@ -37,7 +36,7 @@ func (cs *Clients) Propose(m *Member, puts ...*view.Request) (dropped, failure e
 	if why := m.NotServing(); why != nil {
 		return why, nil
 	}
-	if why := repair.Alarmed(m.Now.KV); why != nil {
+	if why := cs.Server.RefusesWrites(m); why != nil {
 		return say.Errorf("%s", why), nil
 	}
 	entries := make([]raftpb.Entry, len(puts))
@@ -73,7 +72,7 @@ func (cs *Clients) acknowledgePut(id view.NodeID, p kv.Put, e *raftpb.Entry) {
 		return
 	}
 	cs.log.EmitAll(cs.members.Get(id).Node.Events())
-	cs.log.Emit(view.Event{Kind: view.Acknowledged, Node: id, Term: e.Term, Index: e.Index, Subject: r})
+	cs.log.Emit(view.Event{Kind: view.Acknowledged, Node: id, Term: e.Term, Index: e.Index}.About(r))
 	cs.Requests.Remove(r)
 }
 
@@ -87,7 +86,7 @@ func (cs *Clients) answerRead(m *Member, context string) {
 	if asked := cs.Requests.Find(id); asked != nil && asked.Node == m.ID {
 		r := *asked
 		r.Value, r.Found = m.Node.Store().Lookup(r.Key)
-		cs.log.Emit(view.Event{Kind: view.Acknowledged, Node: m.ID, Subject: &r})
+		cs.log.Emit(view.Event{Kind: view.Acknowledged, Node: m.ID}.About(&r))
 		cs.Requests.Remove(asked)
 	}
 }
@@ -99,7 +98,7 @@ func (cs *Clients) Abandon(why *say.Text, lost func(*view.Request) bool) {
 		if r.Kind == view.PutRequest {
 			reason = say.New("%s; the client cannot know if it commits", why)
 		}
-		cs.log.Emit(view.Event{Kind: view.Abandoned, Node: r.Node, Subject: r, Reason: reason})
+		cs.log.Emit(view.Event{Kind: view.Abandoned, Node: r.Node, Reason: reason}.About(r))
 	}
 }
 

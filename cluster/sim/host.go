@@ -153,7 +153,7 @@ func (h *Host) passSnapshotReport(from *Member, peer view.NodeID, status raft.Sn
 	how := view.SaySnapshotStatus(status == raft.SnapshotFailure)
 	if from.Broken.Has(rule.NoReportSnapshot) {
 		what := say.New("tell raft that its snapshot to %v %s", peer, how)
-		h.log.Emit(view.Event{Kind: view.Omitted, Node: from.ID, Peer: peer, Subject: rule.NoReportSnapshot, Reason: what})
+		h.log.Emit(view.Event{Kind: view.Omitted, Node: from.ID, Peer: peer, Reason: what}.About(rule.NoReportSnapshot))
 		return
 	}
 	h.log.Emit(view.Event{Kind: view.SnapshotReported, Node: from.ID, Peer: peer, Reason: how})

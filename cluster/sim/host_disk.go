@@ -53,7 +53,7 @@ func (h *Host) followDisk(m *Member) {
 		return
 	}
 	m.fsync.hasBegun = true
-	h.log.Emit(view.Event{Kind: view.FsyncBegan, Node: m.ID, Count: int32(ticks), Subject: stage})
+	h.log.Emit(view.Event{Kind: view.FsyncBegan, Node: m.ID, Count: int32(ticks)}.About(stage))
 	if lane == view.RaftLane {
 		m.fsync.ticksLeft = uint8(ticks)
 		return
@@ -86,7 +86,7 @@ func (h *Host) SaveSnapshot(command string, m *Member, save func() error) error 
 		return say.Errorf(`%s: %v has a slow disk, and must first finish its Ready; run "ready %s"`, command, m.ID, h.log.View().Word(m.ID))
 	}
 	m.fsync = fsyncWait{ticksLeft: uint8(ticks), snapshot: save}
-	h.log.Emit(view.Event{Kind: view.FsyncBegan, Node: m.ID, Count: int32(ticks), Subject: view.TriggerSnapshot})
+	h.log.Emit(view.Event{Kind: view.FsyncBegan, Node: m.ID, Count: int32(ticks)}.About(view.TriggerSnapshot))
 	return h.Done(m, nil, view.Step{Kind: view.KindControl})
 }
 

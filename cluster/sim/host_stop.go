@@ -47,7 +47,7 @@ func (h *Host) end(m *Member, closing error, e view.Event) error {
 	damaged := h.Down(m, failure)
 	m.Now.Disk.Closed = e.Kind == view.Stopped
 	if e.Kind == view.Crashed {
-		h.log.Events[at].Subject = view.SayCrashLoss(&before, &m.Now, damaged || closing != nil)
+		h.log.Events[at].SetSubject(view.SayCrashLoss(&before, &m.Now, damaged || closing != nil))
 	}
 	return h.log.Record(view.Step{Kind: view.KindControl, Node: m.ID})
 }

@@ -71,9 +71,10 @@ func (h *Host) recordTick(m *Member, failure error) error {
 // ticked returns the event for a tick of n. Its Count is the value of the node's timer, and its
 // Bytes is the value at which the timer ends.
 func ticked(n *view.Node, s setting.Settings) view.Event {
-	e := view.Event{Kind: view.Ticked, Node: n.ID, Count: n.ElectionElapsed, Bytes: n.ElectionTimeout, Subject: view.ElectionTimer}
+	e := view.Event{Kind: view.Ticked, Node: n.ID, Count: n.ElectionElapsed, Bytes: n.ElectionTimeout}.About(view.ElectionTimer)
 	if n.Role == view.Leader {
-		e.Count, e.Bytes, e.Subject = n.HeartbeatElapsed, int32(s.Heartbeat), view.HeartbeatTimer
+		e.Count, e.Bytes = n.HeartbeatElapsed, int32(s.Heartbeat)
+		e.SetSubject(view.HeartbeatTimer)
 	}
 	return e
 }
@@ -120,9 +121,9 @@ func (h *Host) tickStalled(m *Member) error {
 		m.fsync.countTick()
 	}
 	h.log.Emit(view.Event{
-		Kind: view.Ticked, Node: m.ID, Subject: view.StallTimer,
+		Kind: view.Ticked, Node: m.ID,
 		Count: int32(m.stall.total - m.stall.left), Bytes: int32(m.stall.total),
-	})
+	}.About(view.StallTimer))
 	h.tickThreads(m, m.stall.left == 0)
 	if m.stall.left == 0 {
 		reports := m.stall.reports
@@ -144,7 +145,7 @@ func (h *Host) tickThreads(m *Member, stallHasEnded bool) {
 	}
 	for _, lane := range threads.Tick() {
 		if !stallHasEnded {
-			h.log.Emit(view.Event{Kind: view.LaneResumed, Node: m.ID, Subject: lane})
+			h.log.Emit(view.Event{Kind: view.LaneResumed, Node: m.ID}.About(lane))
 		}
 	}
 }

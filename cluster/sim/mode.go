@@ -76,6 +76,8 @@ type Server interface {
 	CannotJoin(id view.NodeID, r *disk.Recovered) error
 	// CannotForce returns an error if --force-new-cluster fails. The entries of r must end at the commit index.
 	CannotForce(id view.NodeID, r *disk.Recovered) error
+	// RefusesWrites says why m proposes no put, nil if it does.
+	RefusesWrites(m *Member) *say.Text
 	// AfterTick is called after m has ticked. An error stops m.
 	AfterTick(m *Member) error
 }
@@ -88,4 +90,5 @@ func (plainRaft) FirstVoters() []view.NodeID                     { return nil }
 func (plainRaft) Recall(view.NodeID, *disk.Recovered)            {}
 func (plainRaft) CannotJoin(view.NodeID, *disk.Recovered) error  { return nil }
 func (plainRaft) CannotForce(view.NodeID, *disk.Recovered) error { return nil }
+func (plainRaft) RefusesWrites(*Member) *say.Text                { return nil }
 func (plainRaft) AfterTick(*Member) error                        { return nil }

@@ -257,7 +257,7 @@ func (st *Starter) Started(id view.NodeID, n *node.Node, how view.Start, repaire
 	}
 	// The Started event comes first, and Refresh adds the node's own events.
 	m.Node.View(&m.Now)
-	st.log.Emit(view.Event{Kind: view.Started, Node: id, Index: m.Now.Log.Last(), Subject: how, Reason: repaired})
+	st.log.Emit(view.Event{Kind: view.Started, Node: id, Index: m.Now.Log.Last(), Reason: repaired}.About(how))
 	st.host.Refresh(m)
 	return nil
 }

@@ -80,9 +80,9 @@ func (w *Wire) GiveToRaft(i int, raw raftpb.Message) error {
 	if from := w.members.Get(msg.From); from != nil {
 		from.resends.received(msg)
 	}
-	w.log.Emit(view.Event{Kind: view.Delivered, Node: msg.To, Peer: msg.From, Subject: msg})
+	w.log.Emit(view.Event{Kind: view.Delivered, Node: msg.To, Peer: msg.From}.About(msg))
 	if why := to.Node.Ignores(msg); why != nil && w.log.View().RunsRaft() {
-		w.log.Emit(view.Event{Kind: view.Ignored, Node: msg.To, Peer: msg.From, Term: to.Now.Term, Reason: why, Subject: msg})
+		w.log.Emit(view.Event{Kind: view.Ignored, Node: msg.To, Peer: msg.From, Term: to.Now.Term, Reason: why}.About(msg))
 	}
 	dropped, failure := to.Node.Step(raw)
 	if dropped != nil {
@@ -101,7 +101,7 @@ func (w *Wire) GiveToRaft(i int, raw raftpb.Message) error {
 // failed, and, if reported is set, that the receiver is unreachable. If a read needs the message,
 // the read ends.
 func (w *Wire) Lose(m *view.Message, why *say.Text, reported bool) {
-	w.log.Emit(view.Event{Kind: view.Lost, Node: m.From, Peer: m.To, Reason: why, Subject: m})
+	w.log.Emit(view.Event{Kind: view.Lost, Node: m.From, Peer: m.To, Reason: why}.About(m))
 	from := w.members.GetUp(m.From)
 	if from != nil && reported {
 		w.host.PassReport(from, network.Report{From: m.From, Peer: m.To})
@@ -113,7 +113,7 @@ func (w *Wire) Lose(m *view.Message, why *say.Text, reported bool) {
 // Drop removes the i-th message in flight, and records a step. Only the sender of a snapshot is informed of the loss.
 func (w *Wire) Drop(i int) error {
 	m := w.Net.Remove(i).Message
-	w.log.Emit(view.Event{Kind: view.Dropped, Node: m.From, Peer: m.To, Subject: m})
+	w.log.Emit(view.Event{Kind: view.Dropped, Node: m.From, Peer: m.To}.About(m))
 	w.reportSnapshot(m, raft.SnapshotFailure)
 	w.clients.AbandonRead(m, say.New("it was dropped"))
 	return w.log.Record(view.Step{Kind: view.KindNetwork, Message: m})

@@ -77,6 +77,6 @@ func (w *Wire) deliverDue(i int) error {
 		why = say.New("%v ignores it: %s", m.To, ignored)
 	}
 	w.Net.Postpone(i, w.log.Tick+1)
-	w.log.Emit(view.Event{Kind: view.Held, Node: m.From, Peer: m.To, Reason: why, Subject: m})
+	w.log.Emit(view.Event{Kind: view.Held, Node: m.From, Peer: m.To, Reason: why}.About(m))
 	return w.log.Record(view.Step{Kind: view.KindNetwork, Message: m})
 }

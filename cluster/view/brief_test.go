@@ -20,7 +20,7 @@ func TestOnlyABriefPrinterCutsValues(t *testing.T) {
 		}
 		e := raftpb.Entry{Data: kv.Put{Key: value, Val: value}.Encode()}
 		r := &Request{Kind: PutRequest, Key: value, Value: value, Found: true}
-		for _, text := range []say.Sayer{SayEntry(&e), r, r.Answer(), Event{Kind: Delivered, Subject: &Message{Entries: []raftpb.Entry{e}}}} {
+		for _, text := range []say.Sayer{SayEntry(&e), r, r.Answer(), Event{Kind: Delivered, subject: &Message{Entries: []raftpb.Entry{e}}}} {
 			whole, brief := say.English(text), text.In(say.Printer{Brief: true})
 			if strings.Count(whole, value) != 2 || brief != strings.ReplaceAll(whole, value, cut) {
 				t.Errorf("%.100q is briefly %q", whole, brief)

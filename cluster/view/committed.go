@@ -4,6 +4,7 @@ import (
 	"bytes"
 
 	"raftviz/cluster/internal/entryfate"
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/say"
 )
 
@@ -79,8 +80,8 @@ func (v *View) CommittedTerm(index uint64) uint64 {
 // SupersededBy. data tells the entry from another one at the same position, and is nil if any counts.
 func (v *View) FateOf(term, index uint64, data []byte) entryfate.Verdict {
 	e := entryfate.Evidence{
-		Entry:         entryfate.Position{Term: term, Index: index},
-		Last:          entryfate.Position{Term: v.Committed.Term(v.Committed.Index), Index: v.Committed.Index},
+		Entry:         raftlog.Position{Term: term, Index: index},
+		Last:          raftlog.Position{Term: v.Committed.Term(v.Committed.Index), Index: v.Committed.Index},
 		CommittedTerm: v.CommittedTerm(index), RunsRaft: v.RunsRaft(), HasDroppedEntries: !v.IsRecorded() && v.Timing.Dropper != 0,
 	}
 	for _, n := range v.Nodes {
@@ -111,7 +112,7 @@ func (v *View) CommitIsUnclear(index uint64) bool {
 // its index, or if an entry of a later term is committed before it: the terms in a log never decrease.
 // Only Raft's rules make that certain.
 func (v *View) IsSuperseded(term, index uint64) bool {
-	return v.FateOf(term, index, nil).By != entryfate.Position{}
+	return v.FateOf(term, index, nil).By != raftlog.Position{}
 }
 
 // SupersededBy returns the committed entry that makes IsSuperseded true for the entry term/index. It returns 0/0 if

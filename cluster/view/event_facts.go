@@ -40,7 +40,7 @@ func (e *Event) StopCause() StopCause {
 
 var powerLoss = say.New("lost power")
 
-// CrashedEvent returns the event of a crash or a power loss. The caller adds the Subject.
+// CrashedEvent returns the event of a crash or a power loss. The caller adds the subject.
 func CrashedEvent(id NodeID, lostPower bool, lostBytes int32) Event {
 	how := say.New("crashed")
 	if lostPower {
@@ -133,18 +133,18 @@ func (e *Event) IsInferred() bool { return e.Kind == Sent && e.Reason != nil }
 func (e *Event) RepairedFiles() bool { return e.Kind == Started && e.Reason != nil }
 
 // EndsStall reports whether the event is the last tick of a node's stall.
-func (e *Event) EndsStall() bool { return e.Subject == StallTimer && e.Count == e.Bytes }
+func (e *Event) EndsStall() bool { return e.subject == StallTimer && e.Count == e.Bytes }
 
 // EndsTimeout reports whether the event is a tick after which the election timer or the heartbeat timer begins again.
 func (e *Event) EndsTimeout() bool {
-	return e.Kind == Ticked && e.Subject != StallTimer && e.Count == 0
+	return e.Kind == Ticked && e.subject != StallTimer && e.Count == 0
 }
 
 // SetReadContext sets the context of the read that a ReadPostponed, ReadIndexed or ReadConfirmed event is about.
-func (e *Event) SetReadContext(context string) { e.Subject = say.New("%s", context) }
+func (e *Event) SetReadContext(context string) { e.subject = say.New("%s", context) }
 
 // ReadContext returns the argument of SetReadContext. The event must have one of those kinds.
-func (e *Event) ReadContext() string { return e.Subject.(*say.Text).String() }
+func (e *Event) ReadContext() string { return e.subject.(*say.Text).String() }
 
 // ConfigProposedEvent returns the event of a node that is asked for a change. The change is a last argument of the Reason,
 // which is not printed.
@@ -184,7 +184,7 @@ func (e *Event) ProposesChange(t raftpb.ConfChangeType) bool {
 
 // SentMessages returns the messages that an event gives to the network, nil for none.
 func (e *Event) SentMessages() []*Message {
-	switch subject := e.Subject.(type) {
+	switch subject := e.subject.(type) {
 	case *Ready:
 		if e.Kind == Sent {
 			return subject.Messages
@@ -209,7 +209,7 @@ func OverwriteEvent(id NodeID, log *Log, entry *raftpb.Entry) (e Event, overwrit
 	if old == nil || old.Term == entry.Term {
 		return Event{}, false
 	}
-	return Event{Kind: Overwrote, Node: id, Subject: old, Term: entry.Term, Index: entry.Index, Count: int32(log.Last() - entry.Index)}, true
+	return Event{Kind: Overwrote, Node: id, subject: old, Term: entry.Term, Index: entry.Index, Count: int32(log.Last() - entry.Index)}, true
 }
 
 const finishedReady say.Word = "%v has finished the Ready that commits it"
@@ -226,17 +226,18 @@ func (e *Event) EndsAnsweredPut() bool {
 	if e.Reason != nil {
 		return e.Reason.Format == string(finishedReady)
 	}
-	return e.Subject.(*Request).NoWait
+	return e.Request().NoWait
 }
 
 // SayCrashLoss says what a node that is down has lost since the state before. damaged is set if its files are damaged.
 func SayCrashLoss(before, now *Node, damaged bool) *say.Text {
+	mayHaveStoreOnDisk := now.Kind == SteppedProgram || before.KV.HasDatabase()
 	switch {
 	case damaged:
 		return say.New("its files are damaged")
 	case now.Unknown.Has(FactLog):
 		return say.New("its next start shows what it has kept")
-	case now.Kind == SteppedProgram && Loss(before, now.Remains(false)) == nil: // its own data is unknown
+	case mayHaveStoreOnDisk && Loss(before, now.Remains(false)) == nil:
 		return say.New("its files have its whole log and its HardState")
 	}
 	return SayLoss(before, now.Remains(false))

@@ -219,7 +219,7 @@ func (s *Step) AsyncReady(before *View) *Ready {
 	}
 	switch s.Kind {
 	case KindTake:
-		rd, _ := s.Events[0].Subject.(*Ready) // the first event is Stopped if raft has panicked
+		rd := s.Events[0].Ready() // the first event is Stopped if raft has panicked
 		return rd
 	case KindStage:
 		rd, _ := n.Work(s.Stage.Lane())

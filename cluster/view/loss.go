@@ -4,6 +4,7 @@ import (
 	"slices"
 	"sort"
 
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/say"
 )
 
@@ -26,7 +27,7 @@ type Remains struct {
 }
 
 // TermStart is the first entry of a term in a log.
-type TermStart struct{ Term, Index uint64 }
+type TermStart raftlog.Position
 
 // Has reports whether the entry term/index remains, in the WAL or as a part of the snapshot.
 func (r *Remains) Has(term, index uint64) bool {
@@ -51,14 +52,12 @@ func (n *Node) Remains(power bool) *Remains {
 	}
 }
 
-var nothingLost = say.New("nothing is lost")
-
-// SayLoss is Loss as a clause, for the Subject of a Crashed event.
+// SayLoss is Loss as a clause, for the subject of a Crashed event.
 func SayLoss(before *Node, after *Remains) *say.Text {
 	if loss := Loss(before, after); loss != nil {
 		return say.New("it lost %s", loss)
 	}
-	return nothingLost
+	return say.New("its log and HardState are on disk; its store was in memory")
 }
 
 // Loss names the data that a node loses in a crash: its vote or its term, a snapshot, and entries, or else its commit index.
@@ -109,10 +108,4 @@ func lostEntries(log *Log, after *Remains) *say.Text {
 	default:
 		return say.New("entries %d/%d to %d/%d", log.Term(first), first, log.Term(last), last)
 	}
-}
-
-// keptItsFiles reports whether the event is a crash that has lost no entry, no snapshot and no HardState.
-func (e *Event) keptItsFiles() bool {
-	loss, isText := e.Subject.(*say.Text)
-	return e.Kind == Crashed && isText && loss != nil && loss.Format == nothingLost.Format
 }

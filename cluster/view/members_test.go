@@ -55,3 +55,11 @@ func TestFindKnowsEveryWordForAMember(t *testing.T) {
 		t.Errorf("the unused IDs are %v", got)
 	}
 }
+
+func TestTwoQuorumsOverlapAndNoSmallerGroupsDo(t *testing.T) {
+	for voters := 1; voters <= MaxNodes; voters++ {
+		if size := Quorum(voters); 2*size <= voters || 2*(size-1) > voters {
+			t.Errorf("a quorum of %d voters has %d", voters, size)
+		}
+	}
+}

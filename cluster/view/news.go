@@ -24,7 +24,7 @@ func (s *Step) NewReady() *Ready {
 		return nil
 	}
 	for i := range s.Events {
-		if rd, ok := s.Events[i].Subject.(*Ready); ok && s.Events[i].Kind == Took && !rd.OnlyHeartbeats() {
+		if rd := s.Events[i].Ready(); rd != nil && s.Events[i].Kind == Took && !rd.OnlyHeartbeats() {
 			return rd
 		}
 	}

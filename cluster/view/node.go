@@ -83,13 +83,13 @@ type Node struct {
 	Disk *Disk
 	// Failure says why the node stopped with an error, nil if it did not.
 	Failure *say.Text
-	// Waiting describes the Ready that waits: see Outline. It is nil if none waits, and in the steps of a recording or
-	// of another release. A node that lacks a call of Ready or Advance can have it without ReadyWaiting.
+	// Waiting describes the Ready that waits: see Outline. It is nil if none waits, and in the steps of a recording.
+	// A node that lacks a call of Ready or Advance can have it without ReadyWaiting.
 	Waiting *Waiting
 	// Threads is set while a node with AsyncStorageWrites is up. Ready, Stage and StalledTicks are then those of raft's
 	// lane.
 	Threads *Threads
-	// Backlog is nil unless the node is up, and in the steps of a recording or of another release.
+	// Backlog is nil unless the node is up, and in the steps of a recording.
 	Backlog *Backlog
 	// Kind says what the node is.
 	Kind NodeKind
@@ -214,8 +214,11 @@ func (c *Config) Majority(f func(NodeID) bool) bool {
 		}
 		return n
 	}
-	return count(c.Voters) > len(c.Voters)/2 && (!c.Joint() || count(c.Outgoing) > len(c.Outgoing)/2)
+	return count(c.Voters) >= Quorum(len(c.Voters)) && (!c.Joint() || count(c.Outgoing) >= Quorum(len(c.Outgoing)))
 }
+
+// Quorum returns the size of the smallest majority of a number of voters.
+func Quorum(voters int) int { return voters/2 + 1 }
 
 // Progress is what a leader knows about one member: tracker.Progress.
 type Progress struct {

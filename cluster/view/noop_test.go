@@ -14,7 +14,7 @@ func TestOnlyTheScreenCallsAnEntryWithoutDataANoOp(t *testing.T) {
 	e := raftpb.Entry{Term: 2, Index: 4}
 	for _, text := range []say.Sayer{
 		SayEntry(&e), EmptyEntries(1), EmptyEntries(7),
-		Event{Kind: Delivered, Subject: &Message{Entries: []raftpb.Entry{e}}},
+		Event{Kind: Delivered, subject: &Message{Entries: []raftpb.Entry{e}}},
 		Event{Kind: Refused, Count: 1, Term: 2, Index: 4},
 	} {
 		released, shown := say.English(text), text.In(say.Printer{Brief: true})

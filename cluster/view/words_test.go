@@ -30,7 +30,7 @@ func TestMessagesToOneReceiverAreCounted(t *testing.T) {
 	app := func(to NodeID) *Message { return &Message{Type: raftpb.MsgApp, To: to} }
 	rd := &Ready{Messages: []*Message{app(1), app(1), app(2), app(3), {Type: raftpb.MsgHeartbeat, To: 1}}}
 	want := "n4 sent 2 MsgApp to n1; MsgApp to n2, n3; MsgHeartbeat to n1"
-	if got := (Event{Kind: Sent, Node: 4, Subject: rd}).String(); got != want {
+	if got := (Event{Kind: Sent, Node: 4, subject: rd}).String(); got != want {
 		t.Errorf("the event is %q, want %q", got, want)
 	}
 }

@@ -350,7 +350,7 @@ func TestAHandInSavesTheMovesOfAnUnsolvedTask(t *testing.T) {
 	c.student.Press("a")
 	c.tells("leave the task?", "tick 1", "walk tour")
 	c.student.Press("esc")
-	if c.tells("handed in unsolved", "hand-in Anna"); c.student.M.Work.HasUnsavedMoves(c.student.M) {
+	if c.tells("handed in unsolved", "hand-in Anna"); c.student.M.Work.HasUnsavedMoves(&c.student.M.State) {
 		t.Error("the moves count as unsaved")
 	}
 	c.student.Press("q")
@@ -370,7 +370,7 @@ func TestEnterAloneEndsNoClassAndNoAttempt(t *testing.T) {
 	c := openTaskClass(t)
 	c.student.Press("a")
 	c.tells("leave the task?", "tick 1", "walk tour")
-	if c.student.Press("enter"); !c.student.M.Work.HasUnsavedMoves(c.student.M) {
+	if c.student.Press("enter"); !c.student.M.Work.HasUnsavedMoves(&c.student.M.State) {
 		t.Error("the student's moves are lost")
 	}
 	c.teacher.Press("q")

@@ -159,7 +159,7 @@ func (r run) observe(c libraryCall) string {
 			for _, e := range lab.Step(seen).Events {
 				switch e.Kind {
 				case view.Got:
-					return e.Subject.(*view.Request).Value
+					return e.Request().Value
 				case view.Stopped:
 					return e.Reason.String()
 				}

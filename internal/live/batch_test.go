@@ -39,7 +39,7 @@ func TestConcurrentPutsAreAppliedOnceAndInTheOrderOfTheirClients(t *testing.T) {
 	next, total := map[string]int{}, 0
 	lab.Kept().Walk(0, func(_ int, events []view.Event) bool {
 		for _, e := range events {
-			if r, _ := e.Subject.(*view.Request); e.Kind == view.Acknowledged {
+			if r := e.Request(); e.Kind == view.Acknowledged {
 				if r.Value != fmt.Sprint(next[r.Key]) {
 					t.Fatalf("%v was applied in place of put %d", r, next[r.Key])
 				}

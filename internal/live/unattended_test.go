@@ -27,7 +27,7 @@ func TestAnUnattendedClusterContinuesAfterAViolation(t *testing.T) {
 		}
 		feed := c.Lab().RemoteFeed()
 		applies := func(index uint64) view.Event {
-			return view.Event{Kind: view.Applied, Node: 1, Index: index, Subject: &raftpb.Entry{Term: 1, Index: index}}
+			return view.Event{Kind: view.Applied, Node: 1, Index: index}.About(&raftpb.Entry{Term: 1, Index: index})
 		}
 		lab, err := cluster.New(setting.Defaults(), "")
 		if err != nil {

@@ -67,7 +67,7 @@ func (f *Frame) findMessage(item Item) *view.Message {
 			candidates = append(candidates, m.Message)
 		}
 		for i := range s.Events {
-			m, _ := s.Events[i].Subject.(*view.Message)
+			m := s.Events[i].Message()
 			candidates = append(candidates, m)
 		}
 	}
@@ -92,7 +92,7 @@ func (f *Frame) fateOf(item Item) string {
 	}
 	for at := max(item.Step, f.Oldest); at <= f.At; at++ {
 		for _, e := range f.Step(at).Events {
-			if m, ok := e.Subject.(*view.Message); ok && uint64(m.ID) == item.Number && fates[e.Kind] != "" {
+			if m := e.Message(); m != nil && uint64(m.ID) == item.Number && fates[e.Kind] != "" {
 				return fates[e.Kind]
 			}
 		}

@@ -128,7 +128,7 @@ func stateWhileDown(n *view.Node) State {
 		return crashed
 	case n.Unknown.Foreign(), n.Disk != nil && n.Disk.Closed:
 		return ended
-	case n.Unknown != 0, n.Remote && n.Disk.Killed == nil: // a recording or another release does not always say why
+	case n.Unknown != 0, n.Remote && n.Disk.Killed == nil: // a recording or another process does not always say why
 		return down
 	}
 	return crashed

@@ -60,8 +60,8 @@ func TestACrashDoesNotSayThatNothingIsLostBesideALostStore(t *testing.T) {
 	s.Press("8")
 	s.Shows("its log and HardState are on disk; its store ", " was in memory")
 	s.Lacks("nothing is lost")
-	if got := s.M.Viewer.Step(s.M.Viewer.At()).Events[0].String(); got != "n1 crashed: nothing is lost" {
-		t.Errorf("programs read %q, want the released words", got)
+	if got := s.M.Viewer.Step(s.M.Viewer.At()).Events[0].String(); got != "n1 crashed: its log and HardState are on disk; its store was in memory" {
+		t.Errorf("a trace has %q, want the words of the screen", got)
 	}
 }
 

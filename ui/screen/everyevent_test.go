@@ -3,6 +3,7 @@ package screen
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"testing"
 
 	tea "github.com/charmbracelet/bubbletea"
@@ -26,28 +27,30 @@ import (
 	"raftviz/ui/lang"
 )
 
-// subjectsOf returns subjects of a type for events: an empty value, and values with content.
+// eventsWithSubjects returns an event of a kind for each sample of its subject: an empty value, and values with content.
 // Messages are new in each call, because a live lab changes the IDs of the messages that another
 // process sends.
-func subjectsOf(subjectType view.Subject) []any {
+func eventsWithSubjects(kind view.EventKind) []view.Event {
 	put := raftpb.Entry{Term: 1, Index: 2, Data: []byte("no put")}
 	message := &view.Message{ID: -7, From: 1, To: 2, Type: raftpb.MsgApp, Term: 1, Entries: []raftpb.Entry{put}}
-	return map[view.Subject][]any{
-		view.NoSubject:          {nil},
-		view.SubjectMessage:     {&view.Message{ID: -8, From: 1, To: 2}, message},
-		view.SubjectReady:       {&view.Ready{}, &view.Ready{Number: 3, Entries: []raftpb.Entry{put}, Messages: []*view.Message{message}}},
-		view.SubjectEntry:       {&raftpb.Entry{}, &put, &raftpb.Entry{Type: raftpb.EntryConfChange, Data: []byte("x")}},
-		view.SubjectRequest:     {&view.Request{Node: 1}, &view.Request{ID: 4, Node: 1, Kind: view.ReadRequest, Key: "x", Found: true}},
-		view.SubjectRole:        {view.Follower, view.Candidate, view.Leader, view.PreCandidate},
-		view.SubjectStage:       {view.SaveWAL},
-		view.SubjectTimer:       {view.ElectionTimer, view.HeartbeatTimer, view.StallTimer},
-		view.SubjectRule:        {rule.NoFsync},
-		view.SubjectLane:        {view.AppendLane, view.ApplyLane},
-		view.SubjectText:        {say.New("x")},
-		view.SubjectStart:       {view.StartEmpty, view.StartFromFiles},
-		view.SubjectViolation:   {&view.Violation{}, &view.Violation{Nodes: []view.NodeID{1, 2}, Term: 1, Index: 2, Text: say.New("x")}},
-		view.Rejected.Subject(): {&view.Rejection{}, &view.Rejection{Cause: view.LacksEntry, Type: raftpb.MsgApp, Node: 1, Peer: 2, Term: 1, Index: 2}},
-	}[subjectType]
+	e := view.Event{Kind: kind, Node: 1}
+	all := []view.Event{
+		e,
+		e.About(&view.Message{ID: -8, From: 1, To: 2}), e.About(message),
+		e.About(&view.Ready{}), e.About(&view.Ready{Number: 3, Entries: []raftpb.Entry{put}, Messages: []*view.Message{message}}),
+		e.About(&raftpb.Entry{}), e.About(&put), e.About(&raftpb.Entry{Type: raftpb.EntryConfChange, Data: []byte("x")}),
+		e.About(&view.Request{Node: 1}), e.About(&view.Request{ID: 4, Node: 1, Kind: view.ReadRequest, Key: "x", Found: true}),
+		e.About(view.Follower), e.About(view.Candidate), e.About(view.Leader), e.About(view.PreCandidate),
+		e.About(view.SaveWAL),
+		e.About(view.ElectionTimer), e.About(view.HeartbeatTimer), e.About(view.StallTimer),
+		e.About(rule.NoFsync),
+		e.About(view.AppendLane), e.About(view.ApplyLane),
+		e.About(say.New("x")),
+		e.About(view.StartEmpty), e.About(view.StartFromFiles),
+		e.About(&view.Violation{}), e.About(&view.Violation{Nodes: []view.NodeID{1, 2}, Term: 1, Index: 2, Text: say.New("x")}),
+		e.About(&view.Rejection{}), e.About(&view.Rejection{Cause: view.LacksEntry, Type: raftpb.MsgApp, Node: 1, Peer: 2, Term: 1, Index: 2}),
+	}
+	return slices.DeleteFunc(all, func(e view.Event) bool { return !e.Complete() })
 }
 
 // everyEvent returns events of every kind, with and without the fields that are optional for the
@@ -56,14 +59,14 @@ func everyEvent(t *testing.T) (events []view.Event) {
 	t.Helper()
 	for i := range view.NumEventKinds() {
 		kind := view.EventKind(i)
-		subjects := subjectsOf(kind.Subject())
-		if len(subjects) == 0 {
-			t.Fatalf("subjectsOf has no subject for events of the kind %v", kind)
+		samples := eventsWithSubjects(kind)
+		if len(samples) == 0 {
+			t.Fatalf("eventsWithSubjects has no subject for events of the kind %v", kind)
 		}
-		for _, subject := range subjects {
-			events = append(events,
-				view.Event{Kind: kind, Node: 1, Subject: subject},
-				view.Event{Kind: kind, Node: 1, Peer: 2, Synced: true, Count: 1, Bytes: 2, Term: 1, Index: 2, Reason: say.New("x"), Subject: subject})
+		for _, bare := range samples {
+			full := bare
+			full.Peer, full.Synced, full.Count, full.Bytes, full.Term, full.Index, full.Reason = 2, true, 1, 2, 1, 2, say.New("x")
+			events = append(events, bare, full)
 		}
 	}
 	return events
@@ -104,10 +107,11 @@ func labWithEveryEvent(t *testing.T) *cluster.Live {
 	take(&realtime.RemoteStep{Whole: true, Nodes: []*view.Node{node}})
 	for i, e := range everyEvent(t) {
 		step := &realtime.RemoteStep{Kind: view.KindNetwork, Node: 1, Events: []view.Event{e}}
-		if m, ok := e.Subject.(*view.Message); ok && i%2 == 0 {
+		if m := e.Message(); m != nil && i%2 == 0 {
 			another := *m
 			another.ID = -100 - i
-			step.Message, step.Events[0].Subject = &another, &another
+			step.Message = &another
+			step.Events[0].SetSubject(&another)
 		}
 		take(step)
 	}

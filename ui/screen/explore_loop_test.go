@@ -83,7 +83,7 @@ func TestEachOrderOfTheCallsGetsATrueAnswer(t *testing.T) {
 				return slices.ContainsFunc(mistakes, func(m string) bool { return strings.HasPrefix(answer, m+rest) })
 			}
 			switch saved, _ := s.M.Saved(); {
-			case strings.Contains(answer, "correct"), s.M.Finding.ShowsHarm(s.M) != (harms != nil):
+			case strings.Contains(answer, "correct"), s.M.Finding.ShowsHarm(&s.M.State) != (harms != nil):
 			case harms != nil && says(harms, "") && strings.Contains(saved, strings.Join(order, " ")) && endsInHarm(t, saved):
 				return
 			case harms == nil && says(breaches, "No harm was found in 100 runs, but ") && strings.Contains(answer, "cannot make a race"):

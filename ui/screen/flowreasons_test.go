@@ -71,7 +71,7 @@ func TestACaptionWithoutANarratorHasNoReason(t *testing.T) {
 	s := openCase(t, "cluster seed=1 inflight=2;until leader != 0;settle;cut 1->3;put a 1;settle;put b 1")
 	s.Press(")")
 	for _, narrates := range []bool{true, false} {
-		c := s.M.captions.caption(s.M, subject.Voice{Narrates: narrates})
+		c := s.M.captions.caption(&s.M.State, subject.Voice{Narrates: narrates})
 		if text := c.Text(""); strings.Contains(text, "is full") != narrates {
 			t.Errorf("with a narrator: %t; the caption is %q", narrates, text)
 		}

@@ -8,8 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"go.etcd.io/etcd/raft/v3/raftpb"
-
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 )
@@ -103,7 +101,7 @@ func loggedSwitch(step *view.Step) (quorum string) {
 	isChange := step.Message != nil && step.Message.Snapshot != nil
 	for _, e := range step.Events {
 		if e.Kind == view.ConfigChanged {
-			isChange = e.Subject.(*raftpb.Entry).Term > 1
+			isChange = e.Entry().Term > 1
 		}
 		if e.Kind != view.Raft {
 			continue

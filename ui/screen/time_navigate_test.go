@@ -98,7 +98,7 @@ func countSent(m *Model) int {
 	n := 0
 	for i := range m.Viewer.Len() {
 		for _, e := range m.Viewer.Step(i).Events {
-			if rd, ok := e.Subject.(*view.Ready); ok && e.Kind == view.Sent {
+			if rd := e.Ready(); rd != nil && e.Kind == view.Sent {
 				n += len(rd.Messages)
 			}
 		}
@@ -121,7 +121,7 @@ func TestKeysFindTheSelectedOneOfTwoGets(t *testing.T) {
 	s.M.ShowView(frame.KeyValuePage)
 	askedStep := s.M.Viewer.Item(frame.OperationsPane).Step
 	s.Press("o")
-	if r := s.M.Viewer.Step(s.M.Viewer.At()).Events[0].Subject.(*view.Request); s.M.Viewer.At() != askedStep || r.Key != "second" {
+	if r := s.M.Viewer.Step(s.M.Viewer.At()).Events[0].Request(); s.M.Viewer.At() != askedStep || r.Key != "second" {
 		t.Errorf("o shows step %d with a get of %q, want step %d with a get of \"second\"", s.M.Viewer.At(), r.Key, askedStep)
 	}
 }

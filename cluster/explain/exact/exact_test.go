@@ -85,7 +85,7 @@ func (r *returned) eachReady(l *cluster.Lab, f func(step *view.Step, rd *exact.R
 	r.Unlock()
 	for at := range l.Len() {
 		if s := l.Step(at); len(s.Events) > 0 && s.Events[0].Kind == view.Took {
-			f(s, l.ExactReadies().Taken(at, s.View.Node(s.Node), s.Events[0].Subject.(*view.Ready)), byNode[s.Node][0])
+			f(s, l.ExactReadies().Taken(at, s.View.Node(s.Node), s.Events[0].Ready()), byNode[s.Node][0])
 			byNode[s.Node] = byNode[s.Node][1:]
 		}
 	}

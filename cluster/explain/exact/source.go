@@ -31,7 +31,7 @@ const searchedSteps = 1024
 // Taken returns a Ready that a node has taken in a step, or before it. n is the node after that step.
 func (s Source) Taken(step int, n *view.Node, rd *view.Ready) *Ready {
 	r := &Ready{node: n, number: rd.Number, unknown: map[view.ReadyPart]bool{}}
-	if take := s.findTake(step, n.ID); take != nil && take.Events[0].Subject.(*view.Ready).Number == rd.Number {
+	if take := s.findTake(step, n.ID); take != nil && take.Events[0].Ready().Number == rd.Number {
 		r.node, r.isAtTake = take.View.Node(n.ID), true
 	}
 	own := rd
@@ -218,7 +218,7 @@ func (s Source) current(step int, n *view.Node) *Ready {
 	case n.ReadyWaiting && n.Waiting != nil:
 		return s.Waiting(step, n)
 	case take != nil:
-		return s.Taken(step, n, take.Events[0].Subject.(*view.Ready))
+		return s.Taken(step, n, take.Events[0].Ready())
 	}
 	return nil
 }

@@ -45,7 +45,7 @@ func TestALiteralHasThePointersToZeroOfRaft37(t *testing.T) {
 		testhook.SeeReady.Store(nil)
 		for at := range l.Len() {
 			if s := l.Step(at); len(s.Events) > 0 && s.Events[0].Kind == view.Took {
-				literal := l.ExactReadies().Taken(at, s.View.Node(s.Node), s.Events[0].Subject.(*view.Ready)).Literal()
+				literal := l.ExactReadies().Taken(at, s.View.Node(s.Node), s.Events[0].Ready()).Literal()
 				if want := zeros[s.Node][0]; strings.Count(literal, "new(uint64(0))") != want {
 					t.Fatalf("%s: raft has %d pointers to zero in\n%s", start, want, literal)
 				}

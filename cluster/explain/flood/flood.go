@@ -52,13 +52,13 @@ func (d *Detector) See(s *view.Step) {
 	for i := range s.Events {
 		switch e := &s.Events[i]; e.Kind {
 		case view.Delivered:
-			m := e.Subject.(*view.Message)
+			m := e.Message()
 			d.direction(m.To, m.From).received(m)
 			d.direction(m.From, m.To).ignored = nil
 		case view.Ignored:
 			d.direction(e.Peer, e.Node).ignored = e.Reason
 		case view.Sent:
-			for _, m := range e.Subject.(*view.Ready).Messages {
+			for _, m := range e.Ready().Messages {
 				d.sent(&s.View, m)
 			}
 		}

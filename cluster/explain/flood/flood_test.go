@@ -28,7 +28,7 @@ func TestOnlyRepeatedAnswersAreAFlood(t *testing.T) {
 // transfer returns a step that sends and delivers a message.
 func transfer(m *view.Message) *view.Step {
 	return &view.Step{Kind: view.KindDeliver, Events: []view.Event{
-		{Kind: view.Sent, Subject: &view.Ready{Messages: []*view.Message{m}}},
-		{Kind: view.Delivered, Subject: m},
+		view.Event{Kind: view.Sent}.About(&view.Ready{Messages: []*view.Message{m}}),
+		view.Event{Kind: view.Delivered}.About(m),
 	}}
 }

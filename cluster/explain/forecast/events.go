@@ -4,9 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"go.etcd.io/etcd/raft/v3/raftpb"
-
 	"raftviz/cluster/internal/entryfate"
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -40,26 +39,25 @@ type event struct {
 	text        *say.Text
 }
 
-// position is the term and the index of an entry. The zero value stands for none.
-type position struct{ term, index uint64 }
-
-func (p position) fateIn(v *view.View) entryfate.Fate { return v.FateOf(p.term, p.index, nil).Fate }
+func fateOf(p raftlog.Position, v *view.View) entryfate.Fate {
+	return v.FateOf(p.Term, p.Index, nil).Fate
+}
 
 // eventOf returns what a row would tell of an event of the lab. Its text is nil for nothing. before is the view before the
 // step, and watched the entry whose fate matters.
-func eventOf(e *view.Event, before *view.View, s *view.Step, watched position) event {
+func eventOf(e *view.Event, before *view.View, s *view.Step, watched raftlog.Position) event {
 	told := func(r rank, text *say.Text) event { return event{rank: r, node: e.Node, text: text} }
 	switch {
 	case e.Kind == view.Violated:
-		return event{rank: violation, text: say.New("the property %v is violated", e.Subject.(*view.Violation).Property)}
+		return event{rank: violation, text: say.New("the property %v is violated", e.Violation().Property)}
 	case e.Kind == view.Crashed || e.Kind == view.Stopped:
 		return told(stop, sayStop(e, before.Node(e.Node)))
-	case e.Kind == view.RoleChanged && e.Subject == view.Leader:
+	case e.Became(view.Leader):
 		return event{rank: election, text: say.New("%v is elected", e.Node)}
 	case e.Kind == view.SteppedDown:
 		return event{rank: stepDown, text: sayStepDown(e, s)}
-	case e.Kind == view.Overwrote && watched == position{e.Subject.(*raftpb.Entry).Term, e.Index}:
-		return told(overwrite, say.New("%v overwrites %d/%d", e.Node, watched.term, watched.index))
+	case e.Kind == view.Overwrote && watched == raftlog.At(e.Entry().Term, e.Index):
+		return told(overwrite, say.New("%v overwrites %d/%d", e.Node, watched.Term, watched.Index))
 	case e.Kind == view.TransferAborted:
 		return told(abortedTransfer, say.New("%v aborts its transfer to %v", e.Node, e.Peer))
 	case e.Kind == view.LaneResumed, e.Kind == view.Ticked && e.EndsStall():

@@ -9,6 +9,7 @@ import (
 	"raftviz/cluster/history"
 	"raftviz/cluster/internal/entryfate"
 	"raftviz/cluster/nodefacts"
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -21,7 +22,7 @@ type Goal struct {
 	// remains says what is so instead in the last view of a replay, nil for nothing. then is the view of the question.
 	remains func(then, last *view.View) *say.Text
 	// entry is set if the goal is the commit of an entry.
-	entry position
+	entry raftlog.Position
 	// requests are commands that can help with this goal only.
 	requests []string
 	// isEvent is set if the goal holds only in the step that reaches it. triesPut is set if the question is about a leader.
@@ -146,12 +147,12 @@ func commit(now *view.Step, n *view.Node, index uint64) *Goal {
 	if now.IsSuperseded(term, index) {
 		return nil
 	}
-	entry := position{term, index}
+	entry := raftlog.At(term, index)
 	return Goal{
-		holds:   func(s *view.Step) bool { return entry.fateIn(&s.View) == entryfate.Committed },
+		holds:   func(s *view.Step) bool { return fateOf(entry, &s.View) == entryfate.Committed },
 		reached: always(say.New("%d/%d is committed", term, index)),
 		remains: func(_, last *view.View) *say.Text {
-			if entry.fateIn(last) == entryfate.Unknown {
+			if fateOf(entry, last) == entryfate.Unknown {
 				return nil
 			}
 			return say.New("%d/%d is still not committed", term, index)

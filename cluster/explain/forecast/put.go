@@ -5,6 +5,7 @@ import (
 
 	"raftviz/cluster/internal/entryfate"
 	"raftviz/cluster/nodefacts"
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -43,14 +44,14 @@ func (r *replay) put(leader view.NodeID, patience int) (putResult, int) {
 	if l == nil {
 		return notMade, 0
 	}
-	entry := position{l.Term, l.Log.Last() + 1}
+	entry := raftlog.At(l.Term, l.Log.Last()+1)
 	r.do(anyPut + " via " + v.Word(leader))
-	if !r.violates && r.lab.Node(leader).Log.Last() < entry.index {
+	if !r.violates && r.lab.Node(leader).Log.Last() < entry.Index {
 		return refused, 0
 	}
 	goesOn := !r.violates && r.do("settle")
 	for ticks := 0; ; ticks++ {
-		switch now := entry.fateIn(r.lab.View()); {
+		switch now := fateOf(entry, r.lab.View()); {
 		case r.violates:
 			return violating, ticks
 		case now == entryfate.Committed:

@@ -94,7 +94,7 @@ func (r *replay) afterStep(number int) error {
 	}
 	if !r.losesEntry && r.isLostIn(&step.View) {
 		r.losesEntry = true
-		note(event{rank: entryLost, text: say.New("%d/%d is lost", r.watched.term, r.watched.index)})
+		note(event{rank: entryLost, text: say.New("%d/%d is lost", r.watched.Term, r.watched.Index)})
 	}
 	if r.Goal.reached != nil && r.reaches(step) {
 		note(event{rank: goalReached, text: r.Goal.reached(&step.View)})
@@ -106,7 +106,7 @@ func (r *replay) afterStep(number int) error {
 // isLostIn reports whether the watched entry can never be committed in a view, although it could at the question.
 func (r *replay) isLostIn(v *view.View) bool {
 	e := r.watched
-	return e.index != 0 && v.IsSuperseded(e.term, e.index) && !r.now().IsSuperseded(e.term, e.index)
+	return e.Index != 0 && v.IsSuperseded(e.Term, e.Index) && !r.now().IsSuperseded(e.Term, e.Index)
 }
 
 // reaches reports whether the goal holds in a step, and did not in the one before.

@@ -65,7 +65,7 @@ func answerToResent(r *view.Request, at int) *Goal {
 func acknowledges(matches func(*view.Request) bool) func(*view.Step) bool {
 	return func(s *view.Step) bool {
 		return slices.ContainsFunc(s.Events, func(e view.Event) bool {
-			return e.Kind == view.Acknowledged && matches(e.Subject.(*view.Request))
+			return e.Kind == view.Acknowledged && matches(e.Request())
 		})
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/explain/whycause"
 	"raftviz/cluster/history"
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -63,7 +64,7 @@ func (t Trial) Complete(a *whycause.Answer) error {
 type search struct {
 	Trial
 	// watched is the entry whose loss the rows tell.
-	watched position
+	watched raftlog.Position
 	// speedups is the result of findSpeedups.
 	speedups []repair
 	// isForClient is set if the question is about a request, also while the search pursues another goal for it.
@@ -74,7 +75,7 @@ type search struct {
 
 func newSearch(t Trial) *search {
 	s := &search{Trial: t, watched: t.Goal.entry, isForClient: t.Request != nil}
-	if n := s.now().Node(cmp.Or(t.Subject, s.now().Leader())); s.watched.index == 0 && n != nil {
+	if n := s.now().Node(cmp.Or(t.Subject, s.now().Leader())); s.watched.Index == 0 && n != nil {
 		s.watched = firstUncommitted(s.now(), n)
 	}
 	return s
@@ -119,13 +120,13 @@ func (s *search) forGoal(g *Goal, find func(*search) advice) advice {
 }
 
 // firstUncommitted returns the first entry of a node's log that the cluster has not committed.
-func firstUncommitted(v *view.View, n *view.Node) position {
+func firstUncommitted(v *view.View, n *view.Node) raftlog.Position {
 	for index := max(n.Commit+1, n.Log.First()); index <= n.Log.Last(); index++ {
 		if !v.IsCommitted(n, index) {
-			return position{n.Log.Term(index), index}
+			return raftlog.At(n.Log.Term(index), index)
 		}
 	}
-	return position{}
+	return raftlog.Position{}
 }
 
 // now returns the view of the question.
@@ -168,7 +169,7 @@ func (s *search) forecast(o outcome) (next []*say.Text, waits bool) {
 	endsRow := func(e event) bool {
 		return e.rank == violation || e.rank == goalReached || e.rank == entryLost && s.Goal.entry == s.watched
 	}
-	wasCommitted := s.Goal.entry.index != 0 && slices.ContainsFunc(o.events, func(e event) bool { return e.rank == goalReached })
+	wasCommitted := s.Goal.entry.Index != 0 && slices.ContainsFunc(o.events, func(e event) bool { return e.rank == goalReached })
 	if s.err == nil && !slices.ContainsFunc(events, endsRow) && !wasCommitted { // a sole voter can lose its commit again
 		next = append(next, s.sayRemains(o.last)...)
 	}
@@ -188,7 +189,7 @@ func (s *search) putsCommit(o outcome) event {
 
 // sayRemains returns a clause about the last view of a replay, or none.
 func (s *search) sayRemains(last *view.View) []*say.Text {
-	if n := s.now().Node(s.Subject); n != nil && !n.Up && !last.Node(n.ID).Up && s.Goal.entry.index == 0 {
+	if n := s.now().Node(s.Subject); n != nil && !n.Up && !last.Node(n.ID).Up && s.Goal.entry.Index == 0 {
 		return []*say.Text{say.New("%v stays down", n.ID)}
 	}
 	text, ticks := s.Goal.remains(s.now(), last), last.Tick-s.now().Tick

@@ -24,7 +24,7 @@ func (r Run) deeds() (all []deed) {
 	r.EachEvent(func(s *view.Step, e *view.Event) {
 		d := r.deedOf(s, e)
 		switch {
-		case e.Kind == view.RoleChanged && e.Subject == view.Leader:
+		case e.Became(view.Leader):
 			if isTold := hasHadLeader || len(all) > 0; isTold && !isViolated(s) {
 				d.text = say.New("was elected")
 			}
@@ -63,7 +63,7 @@ func (r Run) deedOf(s *view.Step, e *view.Event) deed {
 	case e.Kind == view.ConfigProposed:
 		d.text = say.New("was asked to %s", e.Reason)
 	case e.Kind == view.Dropped:
-		m := e.Subject.(*view.Message)
+		m := e.Message()
 		return deed{node: m.To, text: say.New("missed a %v", m.Type)}
 	case e.Kind == view.LinksChanged && !e.IsRepair():
 		return deedOfLinks(r.Steps[s.Step-1].Links, s.Links)
@@ -117,5 +117,5 @@ func (r Run) IsRestart(s *view.Step, e *view.Event) bool {
 
 // TakesSnapshot reports whether a node takes a Ready with the leader's snapshot.
 func TakesSnapshot(e *view.Event) bool {
-	return e.Kind == view.Took && e.Subject.(*view.Ready).Snapshot != nil
+	return e.Kind == view.Took && e.Ready().Snapshot != nil
 }

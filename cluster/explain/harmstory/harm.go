@@ -85,7 +85,7 @@ func (r Run) appliedAgain() (again *raftpb.Entry) {
 		case e.Kind == view.Started:
 			clear(applied)
 		case e.Kind == view.Applied:
-			entry := e.Subject.(*raftpb.Entry)
+			entry := e.Entry()
 			if applied[entry.Index] && s == r.end() {
 				again = entry
 			}

@@ -58,7 +58,7 @@ func (r Run) Mistake(cause *view.Breach) Mistake {
 func (r Run) readyOf(b *view.Breach) (step int, rd *view.Ready) {
 	r.EachEvent(func(s *view.Step, e *view.Event) {
 		if e.Kind == view.Took && e.Node == b.Node && int(e.Index) == b.Ready && s.Step <= b.Step {
-			step, rd = s.Step, e.Subject.(*view.Ready)
+			step, rd = s.Step, e.Ready()
 		}
 	})
 	return step, rd
@@ -70,8 +70,8 @@ func (r Run) readyOfClaim(b *view.Breach) (step int, rd *view.Ready) {
 	if lost := r.lostEntry(); lost != nil && !holds(r.end().View.Node(b.Node), lost) {
 		isLost := func(e raftpb.Entry) bool { return e.Index == lost.Index && e.Term == lost.Term }
 		r.EachEvent(func(s *view.Step, e *view.Event) {
-			if e.Kind == view.Took && e.Node == b.Node && slices.ContainsFunc(e.Subject.(*view.Ready).Entries, isLost) {
-				step, rd = s.Step, e.Subject.(*view.Ready)
+			if e.Kind == view.Took && e.Node == b.Node && slices.ContainsFunc(e.Ready().Entries, isLost) {
+				step, rd = s.Step, e.Ready()
 			}
 		})
 		if rd != nil {

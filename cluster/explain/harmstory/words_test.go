@@ -52,7 +52,7 @@ func TestABreachHasPlainWordsIfItsReadyShowsThem(t *testing.T) {
 		{rule.SaveInOrder, view.Ready{Snapshot: snapshot, Entries: entries}, quoted},
 		{rule.SnapshotFirst, view.Ready{Snapshot: snapshot}, "n1 went on with the entries after that snapshot, although it had not applied the snapshot."},
 	} {
-		r := runWith(view.Node{}, view.Event{Kind: view.Took, Index: 7, Subject: &c.rd})
+		r := runWith(view.Node{}, view.Event{Kind: view.Took, Index: 7}.About(&c.rd))
 		b := &view.Breach{Obligation: c.Obligation, Node: 1, Ready: 7, Step: 1, Text: say.New("%s", "TEXT")}
 		if got := sayDeeds([]deed{r.promise(b)}).String(); got != c.want {
 			t.Errorf("%v: got %q, want %q", c.Obligation, got, c.want)
@@ -69,7 +69,7 @@ func TestEachFaultIsADeed(t *testing.T) {
 	asked := runWith(view.Node{}, view.Event{Kind: view.Answered})
 	asked.Requests = map[int]string{1: "GET /x"}
 	for want, r := range map[string]Run{
-		"n2 missed a MsgApp.|end":                  runWith(view.Node{}, view.Event{Kind: view.Dropped, Subject: &view.Message{Type: raftpb.MsgApp, To: 2}}),
+		"n2 missed a MsgApp.|end":                  runWith(view.Node{}, view.Event{Kind: view.Dropped}.About(&view.Message{Type: raftpb.MsgApp, To: 2})),
 		"n1 crashed before raft.go:7.|end":         runWith(program, view.CrashedEvent(1, false, 0)),
 		"n2 was cut off together with n3, n4.|end": runWith(view.Node{}, view.LinksChangedEvent(false, nil)),
 		"n1 got GET /x.|end":                       asked,
@@ -107,7 +107,7 @@ func TestAStageThatHasRunIsNotCalledMissing(t *testing.T) {
 	t.Parallel()
 	for o, kind := range map[rule.Obligation]view.EventKind{rule.ApplyInOrder: view.Published, rule.AdvanceEach: view.Advanced} {
 		for id, isMissing := range map[view.NodeID]bool{1: false, 2: true} {
-			r := runWith(view.Node{}, view.Event{Kind: view.Took, Subject: &view.Ready{CommittedEntries: make([]raftpb.Entry, 1)}})
+			r := runWith(view.Node{}, view.Event{Kind: view.Took}.About(&view.Ready{CommittedEntries: make([]raftpb.Entry, 1)}))
 			r.end().Events = append(r.end().Events, view.Event{Kind: kind, Node: id})
 			if got := r.sayBreach(&view.Breach{Obligation: o, Node: 1, Step: 1}); (got != nil) != isMissing {
 				t.Errorf("%v after %v on %v: got %q", o, kind, id, got)

@@ -84,7 +84,7 @@ func (f *Finder) Kind(step int, e *view.Event) (k Kind, ok bool) {
 		}
 		f.started = append(f.started, e.Node)
 	case view.RoleChanged:
-		return Elected, e.Subject == view.Leader
+		return Elected, e.Became(view.Leader)
 	case view.Crashed:
 		return Crashed, true
 	case view.Stopped:

@@ -6,6 +6,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/view"
 )
 
@@ -36,7 +37,7 @@ const (
 // values are the ends of the values of some messages. Only entries and snapshots have terms.
 type values struct {
 	payload   payload
-	low, high position
+	low, high raftlog.Position
 }
 
 // batch has messages of one kind and one rank.
@@ -57,20 +58,20 @@ func valuesOf(m *view.Message) values {
 	switch {
 	case m.Partial || m.Reject || tellsOnlyTerm(m):
 	case m.Snapshot != nil:
-		at := position{m.Snapshot.Term, m.Snapshot.Index}
+		at := raftlog.At(m.Snapshot.Term, m.Snapshot.Index)
 		return values{snapshotPayload, at, at}
 	case m.Type == raftpb.MsgAppResp:
-		return values{indexPayload, position{index: m.Index}, position{index: m.Index}}
+		return values{indexPayload, raftlog.Position{Index: m.Index}, raftlog.Position{Index: m.Index}}
 	case m.Type == raftpb.MsgApp && len(m.Entries) == 0:
-		return values{commitPayload, position{index: m.Commit}, position{index: m.Commit}}
+		return values{commitPayload, raftlog.Position{Index: m.Commit}, raftlog.Position{Index: m.Commit}}
 	case len(m.LogEntries()) > 0:
 		return values{entriesPayload, positionOf(&m.Entries[0]), positionOf(&m.Entries[len(m.Entries)-1])}
 	}
 	return values{}
 }
 
-func comparePositions(a, b position) int {
-	return cmp.Or(cmp.Compare(a.index, b.index), cmp.Compare(a.term, b.term))
+func comparePositions(a, b raftlog.Position) int {
+	return cmp.Or(cmp.Compare(a.Index, b.Index), cmp.Compare(a.Term, b.Term))
 }
 
 // addMessages adds each message to the batch of its receiver.
@@ -84,11 +85,11 @@ func addMessages(batches []batch, messages []*view.Message, isAfterSave bool) []
 		}
 		b := &batches[i]
 		b.count++
-		if isProposal := v.low.index == 0; v != b.values || isProposal {
+		if isProposal := v.low.Index == 0; v != b.values || isProposal {
 			b.sample = nil
 		}
-		b.low = slices.MinFunc([]position{b.low, v.low}, comparePositions)
-		b.high = slices.MaxFunc([]position{b.high, v.high}, comparePositions)
+		b.low = slices.MinFunc([]raftlog.Position{b.low, v.low}, comparePositions)
+		b.high = slices.MaxFunc([]raftlog.Position{b.high, v.high}, comparePositions)
 	}
 	return batches
 }
@@ -141,7 +142,7 @@ func mergeBatches(batches []batch, match func(a, b *batch) bool) (merged []batch
 // differOnlyInReceiver reports whether the text of a, with its values, would also be true of the messages to b's receiver.
 func differOnlyInReceiver(a, b *batch) bool {
 	haveSameCount := a.count == b.count*len(a.to)
-	areProposals := a.payload == entriesPayload && a.low.index == 0
+	areProposals := a.payload == entriesPayload && a.low.Index == 0
 	haveSameContent := a.values == b.values && len(a.sample) == len(b.sample) && !areProposals // proposals have no positions to compare
 	areAlike := a.kind == b.kind && a.rank == b.rank
 	return areAlike && haveSameCount && haveSameContent

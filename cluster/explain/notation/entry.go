@@ -5,6 +5,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -147,7 +148,7 @@ func (c *change) extend(e *raftpb.Entry) bool {
 }
 
 // addsFirstMembers reports whether the change is the beginning of each log, which raft's Bootstrap writes.
-func (c change) addsFirstMembers() bool { return positionOf(c.first) == position{1, 1} }
+func (c change) addsFirstMembers() bool { return positionOf(c.first) == raftlog.At(1, 1) }
 
 // writeChange returns a change without its position. The short form has "learner n4" for "add learner n4".
 func (w Writer) writeChange(c change, isShort bool) Text {

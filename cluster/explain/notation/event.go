@@ -16,11 +16,11 @@ const eventWidth = 200
 func (w Writer) Event(e *view.Event) string {
 	text := w.Say(e)
 	replace := func(value any, form string) { text = strings.Replace(text, w.Say(value), form, 1) }
-	switch subject := e.Subject.(type) {
-	case *view.Message:
-		replace(subject, w.Message(subject))
-	case *raftpb.Entry:
-		replace(view.SayEntry(subject), w.Entry(subject, eventWidth).String())
+	if m := e.Message(); m != nil {
+		replace(m, w.Message(m))
+	}
+	if entry := e.Entry(); entry != nil {
+		replace(view.SayEntry(entry), w.Entry(entry, eventWidth).String())
 	}
 	if e.Reason != nil && len(e.Reason.Args) == 1 {
 		if c, ok := e.Reason.Args[0].(*view.Config); ok && len(c.Voters) > 0 {

@@ -6,6 +6,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -36,7 +37,7 @@ func (w Writer) WaitingMessagesOf(n *view.Node, counts view.MessageCounts, width
 	for i := range batches {
 		if b := &batches[i]; b.name == raftpb.MsgSnap && b.count == 1 {
 			index := n.ProgressOf(b.to[0]).PendingSnapshot
-			if at := (position{n.Log.Term(index), index}); at.term != 0 {
+			if at := raftlog.At(n.Log.Term(index), index); at.Term != 0 {
 				b.values = values{snapshotPayload, at, at}
 			}
 		}
@@ -187,7 +188,7 @@ func (w Writer) writeBatch(b *batch, d detail) Text {
 
 // writeValues returns what follows the receivers, nil for nothing.
 func (w Writer) writeValues(b *batch, d detail) Text {
-	indexes := view.Span{First: b.low.index, Last: b.high.index}.String()
+	indexes := view.Span{First: b.low.Index, Last: b.high.Index}.String()
 	switch {
 	case b.rejects:
 		return Text{{Text: " ✗ " + w.phrase("rejected"), Refuses: true}}

@@ -16,6 +16,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -115,30 +116,22 @@ func times(count int) string { return "×" + strconv.Itoa(count) }
 // cutSign stands for items that a form leaves out without counting them.
 var cutSign = minor("…")
 
-// position is a place in a log.
-type position struct{ term, index uint64 }
-
-func positionOf(e *raftpb.Entry) position { return position{e.Term, e.Index} }
-
-func (p position) String() string {
-	var room [48]byte
-	return string(strconv.AppendUint(append(strconv.AppendUint(room[:0], p.term, 10), '/'), p.index, 10))
-}
+func positionOf(e *raftpb.Entry) raftlog.Position { return raftlog.At(e.Term, e.Index) }
 
 // writeRange returns "2/5…2/11", or "2/5" if both ends are the same.
-func writeRange(first, last position) Text {
+func writeRange(first, last raftlog.Position) Text {
 	if first == last {
-		return Text{{Text: first.String(), Term: first.term}}
+		return Text{{Text: first.String(), Term: first.Term}}
 	}
-	return Text{{Text: first.String() + "…" + last.String(), Term: last.term}}
+	return Text{{Text: first.String() + "…" + last.String(), Term: last.Term}}
 }
 
 // Position returns a place in a log: "2/5".
-func (Writer) Position(term, index uint64) string { return position{term, index}.String() }
+func (Writer) Position(term, index uint64) string { return raftlog.At(term, index).String() }
 
 // Run returns the places of some entries of one term: "2/5…2/11", or "2/5".
 func (Writer) Run(term uint64, s view.Span) string {
-	return writeRange(position{term, s.First}, position{term, s.Last}).String()
+	return writeRange(raftlog.At(term, s.First), raftlog.At(term, s.Last)).String()
 }
 
 // Nodes returns "n1 n2 n3". The short form has a range for three or more consecutive nodes: "n1 n3…n7". A node with a name of

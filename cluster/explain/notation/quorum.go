@@ -13,7 +13,7 @@ import (
 type half struct{ agreeing, needed int }
 
 func countHalf(voters []view.NodeID, agrees func(view.NodeID) bool) half {
-	h := half{needed: len(voters)/2 + 1}
+	h := half{needed: view.Quorum(len(voters))}
 	for _, id := range voters {
 		if agrees(id) {
 			h.agreeing++

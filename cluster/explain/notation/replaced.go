@@ -5,11 +5,12 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/view"
 )
 
 // replaced is the end of a node's stored log, which the Entries of a Ready overwrite.
-type replaced struct{ first, last position }
+type replaced struct{ first, last raftlog.Position }
 
 // findReplaced returns what a node loses when it saves entries from first on. n has not taken their Ready yet, and can be nil.
 func findReplaced(n *view.Node, first *raftpb.Entry) (old replaced, ok bool) {
@@ -20,8 +21,8 @@ func findReplaced(n *view.Node, first *raftpb.Entry) (old replaced, ok bool) {
 	if first.Index > last {
 		return old, false
 	}
-	old = replaced{position{findStoredTerm(n, first.Index), first.Index}, position{findStoredTerm(n, last), last}}
-	return old, old.first.term != 0 && old.first.term != first.Term // raft repeats entries until Advance
+	old = replaced{raftlog.At(findStoredTerm(n, first.Index), first.Index), raftlog.At(findStoredTerm(n, last), last)}
+	return old, old.first.Term != 0 && old.first.Term != first.Term // raft repeats entries until Advance
 }
 
 // findQueued returns the Readies that the append thread saves before the next one, oldest first.

@@ -3,6 +3,7 @@ package notation
 import (
 	"slices"
 
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -17,7 +18,7 @@ func (w Writer) Snapshot(s *view.Snapshot, width int) Text {
 }
 
 func (w Writer) snapshotForms(s *view.Snapshot) []Text {
-	at, cut := writeRange(position{s.Term, s.Index}, position{s.Term, s.Index}), cutSign
+	at, cut := writeRange(raftlog.At(s.Term, s.Index), raftlog.At(s.Term, s.Index)), cutSign
 	members := w.memberForms(&s.Config)
 	if s.Config.Joint() {
 		members = append(members, join(" ", rare("joint"), cut))

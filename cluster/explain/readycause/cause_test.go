@@ -96,7 +96,7 @@ func (a *asker) message(h *history.Kept, q casetest.Question, withCalls bool) {
 	id := q.Number(1)
 	for step := range at + 1 {
 		if s := a.Session.Lab().Step(step); s.Kind == view.KindTake {
-			rd := s.Events[0].Subject.(*view.Ready)
+			rd := s.Events[0].Ready()
 			for _, m := range slices.Concat(rd.Messages, rd.PeerResponses()) {
 				if m.Type.String() == which {
 					id = m.ID

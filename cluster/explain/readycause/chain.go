@@ -83,7 +83,7 @@ func (w *walk) message(at, number int) *Link {
 			w.hasSeen, sender = true, s.View.Node(m.From)
 			switch {
 			case e.Kind == view.Took:
-				return w.queuing(s, e.Subject.(*view.Ready), m)
+				return w.queuing(s, e.Ready(), m)
 			case e.Kind == view.SentByHand:
 				return w.end(Action, at, e.Node)
 			case m.ID != number:
@@ -99,13 +99,13 @@ func (w *walk) message(at, number int) *Link {
 
 // messageIn returns the message with a number if an event has it, or the original if the event makes it as a duplicate.
 func messageIn(e *view.Event, number int) *view.Message {
-	switch subject := e.Subject.(type) {
-	case *view.Message:
-		if subject.ID == number || e.Kind == view.Duplicated && int(e.Count) == number {
-			return subject
+	if m := e.Message(); m != nil {
+		if m.ID == number || e.Kind == view.Duplicated && e.CopyID() == number {
+			return m
 		}
-	case *view.Ready:
-		for _, m := range messagesOf(subject) {
+	}
+	if rd := e.Ready(); rd != nil {
+		for _, m := range messagesOf(rd) {
 			if m.ID == number {
 				return m
 			}

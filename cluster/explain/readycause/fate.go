@@ -28,7 +28,7 @@ func (f Finder) fate(number int) Note {
 	case e.Kind == view.Lost:
 		return Note{Step: step, Heading: say.New("it was lost in step %d: %s", step, e.Reason)}
 	case e.Kind == view.Took:
-		return f.unsent(step, e.Subject.(*view.Ready), messageIn(e, number))
+		return f.unsent(step, e.Ready(), messageIn(e, number))
 	}
 	return remark(say.New("it is not known whether it arrived"))
 }
@@ -103,7 +103,7 @@ func (f Finder) unsent(taken int, rd *view.Ready, m *view.Message) Note {
 // getsOwnResponses reports whether a step gives a node's raft the responses of its append thread for a Ready.
 func getsOwnResponses(s *view.Step, id view.NodeID, rd *view.Ready) bool {
 	return s.Node == id && slices.ContainsFunc(s.Events, func(e view.Event) bool {
-		return e.Kind == view.GotResponses && e.Subject == view.AppendLane && e.Index == uint64(rd.Number)
+		return e.Kind == view.GotResponses && e.Lane() == view.AppendLane && e.Index == uint64(rd.Number)
 	})
 }
 
@@ -121,11 +121,11 @@ func sayMissedAppend(h *history.Kept, step int, r *view.Rejection) say.Sayer {
 		}
 	}
 	end, e := h.Last(step, func(_ int, e *view.Event) bool {
-		m, isMessage := e.Subject.(*view.Message)
-		return isMessage && continuesLog(m)
+		m := e.Message()
+		return m != nil && continuesLog(m)
 	})
 	if e != nil && (e.Kind == view.Lost || e.Kind == view.Dropped) {
-		return say.New("MsgApp #%d had index %d, but was lost in step %d", e.Subject.(*view.Message).ID, next, end)
+		return say.New("MsgApp #%d had index %d, but was lost in step %d", e.Message().ID, next, end)
 	}
 	return nil
 }

@@ -96,7 +96,7 @@ func takenIn(s *view.Step) *view.Ready {
 	if s.Kind != view.KindTake || len(s.Events) == 0 {
 		return nil
 	}
-	rd, _ := s.Events[0].Subject.(*view.Ready) // the event is Stopped if raft has panicked
+	rd := s.Events[0].Ready() // the event is Stopped if raft has panicked
 	return rd
 }
 

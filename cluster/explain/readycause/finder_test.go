@@ -56,7 +56,7 @@ func TestAMessageOfAnotherProcessHasNoChain(t *testing.T) {
 	h, m := history.New(), &view.Message{ID: 7, From: 1, To: 2}
 	h.Append(&view.Step{
 		View:   view.View{Nodes: []*view.Node{{ID: 1, Remote: true}, {ID: 2}}, Timing: &view.Timing{}},
-		Events: []view.Event{{Kind: view.Arrived, Node: 2, Subject: m}},
+		Events: []view.Event{view.Event{Kind: view.Arrived, Node: 2}.About(m)},
 	})
 	const want = "message #7: n1 runs in another process, so its calls into raft are not known here it is not known whether it arrived"
 	if e, err := WhyMessage(h.Kept(), 0, 7); err != nil || strings.Join(strings.Fields(e.Summary.String()), " ") != want {

@@ -268,14 +268,14 @@ func lastSnapshot(h *history.Kept, at int, leader *view.Node, peer view.NodeID) 
 		if e.Kind != view.Delivered && e.Kind != view.Lost && e.Kind != view.Dropped {
 			return false
 		}
-		m := e.Subject.(*view.Message)
+		m := e.Message()
 		return m.Snapshot != nil && m.From == leader.ID && m.To == peer && m.Term == leader.Term
 	})
 	if e == nil {
 		return sentSnapshot{}
 	}
 	compacted := h.Step(step).View.Node(leader.ID).Log.Compacted
-	return sentSnapshot{e.Subject.(*view.Message).Snapshot.Index, step, compacted, e.Kind != view.Delivered}
+	return sentSnapshot{e.Message().Snapshot.Index, step, compacted, e.Kind != view.Delivered}
 }
 
 // snapshotSteps limits the search for an earlier snapshot. On a slow link, it has arrived many ticks ago.

@@ -31,7 +31,7 @@ func inputOf(h *history.Kept, p *Part) input {
 	case raftcalls.Step:
 		return input{message: fromEnd(rd.OwnResponses(), p.later)}
 	case raftcalls.ApplyConfChange:
-		return input{ready: rd, entry: fromEnd(subjectsOf[*raftpb.Entry](s, view.ConfigChanged), p.later)}
+		return input{ready: rd, entry: fromEnd(subjectsOf(s, view.ConfigChanged, (*view.Event).Entry), p.later)}
 	case raftcalls.Advance, raftcalls.StorageAppendResp, raftcalls.StorageApplyResp:
 		return input{ready: rd}
 	}
@@ -55,10 +55,10 @@ func workedOn(h *history.Kept, s *view.Step) *view.Ready {
 }
 
 // subjectsOf returns the subjects of a step's events of one kind.
-func subjectsOf[T any](s *view.Step, kind view.EventKind) (all []T) {
+func subjectsOf[T any](s *view.Step, kind view.EventKind, subject func(*view.Event) T) (all []T) {
 	for i := range s.Events {
 		if e := &s.Events[i]; e.Kind == kind {
-			all = append(all, e.Subject.(T))
+			all = append(all, subject(e))
 		}
 	}
 	return all

@@ -172,7 +172,7 @@ func sayTally(leader *view.Node, term, index uint64) say.Sayer {
 	if c.Joint() {
 		return say.New("it commits nothing: %d/%d is acknowledged only by %s, and needs a majority of each half of %v", term, index, names, c)
 	}
-	return say.New("it commits nothing: %d/%d is acknowledged only by %s, and needs %d of %d voters", term, index, names, len(c.Voters)/2+1, len(c.Voters))
+	return say.New("it commits nothing: %d/%d is acknowledged only by %s, and needs %d of %d voters", term, index, names, view.Quorum(len(c.Voters)), len(c.Voters))
 }
 
 // sayIdleRejection has the values of a rejection that has not moved the leader back.

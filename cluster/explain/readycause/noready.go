@@ -46,7 +46,7 @@ func (e *effect) methodOf(ev *view.Event) string {
 	switch {
 	case ev.Kind == view.Ticked && e.hasTicked():
 		return "Tick"
-	case ev.Kind == view.Proposed && !isProgram && ev.Subject.(*view.Request).Kind == view.ReadRequest:
+	case ev.Kind == view.Proposed && !isProgram && ev.Request().Kind == view.ReadRequest:
 		return "ReadIndex"
 	case ev.Kind == view.Proposed && !isProgram:
 		return "Propose"

@@ -66,7 +66,7 @@ func releasedRead(s *view.Step, heartbeat *view.Message) string {
 		if e.Kind != view.ReadIndexed {
 			continue
 		}
-		hasItsNumber := e.Count != 0 && uint64(e.Count) == heartbeat.ReadNumber()
+		hasItsNumber := e.ReadNumber() != 0 && e.ReadNumber() == heartbeat.ReadNumber()
 		if hasItsNumber || e.ReadContext() == heartbeat.Context {
 			return e.ReadContext()
 		}

@@ -27,7 +27,7 @@ func sayCall(h *history.Kept, p *Part) say.Sayer {
 	case p.Call.Method != raftcalls.Step:
 		return say.New("call of %s", method)
 	}
-	switch requests := subjectsOf[*view.Request](h.Step(p.Step), view.Proposed); len(requests) {
+	switch requests := subjectsOf(h.Step(p.Step), view.Proposed, (*view.Event).Request); len(requests) {
 	case 0:
 		return say.New("call of Step with %v", p.Call.Type)
 	case 1:
@@ -70,7 +70,7 @@ func sayInTitle(h *history.Kept, p *Part) say.Sayer {
 	case s.Kind == view.KindMember:
 		return say.New("%s()", "ProposeConfChange")
 	}
-	switch requests := subjectsOf[*view.Request](h.Step(p.Step), view.Proposed); {
+	switch requests := subjectsOf(h.Step(p.Step), view.Proposed, (*view.Event).Request); {
 	case len(requests) == 1:
 		return say.Cut(requests[0].Brief().Asks(), requestColumns)
 	case len(requests) > 1:
@@ -185,7 +185,7 @@ func sayReasons(h *history.Kept, p *Part) (reasons []say.Sayer) {
 		if e.Node == p.Call.Node && e.Kind.GivesReason() {
 			reasons = append(reasons, e)
 		}
-		if r, ok := e.Subject.(*view.Rejection); ok && r.Cause == view.LacksEntry {
+		if r := e.Rejection(); r != nil && r.Cause == view.LacksEntry {
 			reasons = append(reasons, sayMissedAppend(h, p.Step, r))
 		}
 	}

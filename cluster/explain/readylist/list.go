@@ -89,7 +89,7 @@ func (l *List) Add(s, before *view.Step) {
 		row := Row{Step: s.Step, Event: i, Node: e.Node}
 		switch e.Kind {
 		case view.Took:
-			rd := e.Subject.(*view.Ready)
+			rd := e.Ready()
 			row.IsReady, row.OnlyHeartbeats, row.number = true, rd.OnlyHeartbeats(), int32(rd.Number)
 			row.changed = l.noteHardState(e.Node, rd.Hard, before)
 			row.replaces = notation.Replaces(before.View.Node(e.Node), rd.Entries)

@@ -16,7 +16,7 @@ func listOf(readies ...view.Ready) (*List, Steps) {
 	var l List
 	var steps []*view.Step
 	for i := range readies {
-		steps = append(steps, &view.Step{View: view.View{Step: i}, Events: []view.Event{{Kind: view.Took, Node: 1, Subject: &readies[i]}}})
+		steps = append(steps, &view.Step{View: view.View{Step: i}, Events: []view.Event{view.Event{Kind: view.Took, Node: 1}.About(&readies[i])}})
 		l.Add(steps[i], steps[max(i-1, 0)])
 	}
 	return &l, func(i int) *view.Step { return steps[i] }

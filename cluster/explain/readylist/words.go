@@ -28,7 +28,7 @@ const maxNamedCuts = 8
 
 // Ready returns the Ready of the row, nil for a fault.
 func (r Row) Ready(steps Steps) *view.Ready {
-	rd, _ := steps(r.Step).Events[r.Event].Subject.(*view.Ready)
+	rd := steps(r.Step).Events[r.Event].Ready()
 	return rd
 }
 

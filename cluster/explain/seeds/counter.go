@@ -80,7 +80,7 @@ func isBlockedByDisk(v *view.View, l *view.Node) bool {
 }
 
 func (c *Counter) addRequest(e *view.Event, tick int) {
-	r := e.Subject.(*view.Request)
+	r := e.Request()
 	switch since, waits := c.putAt[r.ID]; {
 	case r.Kind != view.PutRequest:
 	case e.Kind == view.Proposed:

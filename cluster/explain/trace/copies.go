@@ -1,8 +1,6 @@
 package trace
 
 import (
-	"go.etcd.io/etcd/raft/v3/raftpb"
-
 	"raftviz/cluster/nodefacts"
 	"raftviz/cluster/view"
 )
@@ -20,7 +18,7 @@ func (t *tracer) inLogs(step int, e *view.Event, entry *Entry) {
 	case view.SavedWAL:
 		t.saved(step, e, entry)
 	case view.AppendedStorage:
-		if e.Count > 0 && onNode.Appended == 0 && e.Index >= entry.Index && t.inReady(step, e.Node, entry) {
+		if e.EntryCount() > 0 && onNode.Appended == 0 && e.Index >= entry.Index && t.inReady(step, e.Node, entry) {
 			onNode.Appended = step
 		}
 	case view.CommitAdvanced:
@@ -28,7 +26,7 @@ func (t *tracer) inLogs(step int, e *view.Event, entry *Entry) {
 			t.commitCovers(step, onNode, entry)
 		}
 	case view.ConfigRejected:
-		if entry.is(e.Subject.(*raftpb.Entry)) {
+		if entry.is(e.Entry()) {
 			t.tell(step, "%s", e)
 		}
 	case view.Applied, view.ConfigChanged, view.Published, view.AppliedSnapshot:
@@ -70,8 +68,8 @@ func (t *tracer) inReady(step int, id view.NodeID, entry *Entry) bool {
 
 // saved handles a SavedWAL event.
 func (t *tracer) saved(step int, e *view.Event, entry *Entry) {
-	onNode, entries := entry.on(e.Node), e.Subject.(*view.Ready).Entries
-	if e.Count > 0 && onNode.Saved == 0 && entry.isOneOf(entries) {
+	onNode, entries := entry.on(e.Node), e.Ready().Entries
+	if e.EntryCount() > 0 && onNode.Saved == 0 && entry.isOneOf(entries) {
 		onNode.Saved, onNode.Synced = step, e.Synced
 	}
 }
@@ -86,7 +84,7 @@ func (t *tracer) commitCovers(step int, onNode *Copy, entry *Entry) {
 // applied handles an event that takes a node's store to the index of the entry, or beyond it.
 func (t *tracer) applied(step int, e *view.Event, entry *Entry) {
 	onNode := entry.on(e.Node)
-	if applied, isEntry := e.Subject.(*raftpb.Entry); isEntry && onNode.isUndone && entry.is(applied) {
+	if applied := e.Entry(); applied != nil && onNode.isUndone && entry.is(applied) {
 		onNode.isUndone = false
 		t.tell(step, "%v applied %v again", e.Node, entry)
 	}
@@ -95,7 +93,7 @@ func (t *tracer) applied(step int, e *view.Event, entry *Entry) {
 	}
 	switch e.Kind {
 	case view.Applied, view.ConfigChanged:
-		if entry.is(e.Subject.(*raftpb.Entry)) {
+		if entry.is(e.Entry()) {
 			onNode.Applied = step
 		}
 	case view.Published:

@@ -50,7 +50,7 @@ func (t *tracer) withStalls(last int, text *say.Text) *say.Text {
 	r, stalled := t.story.Request, map[view.NodeID]int{}
 	t.h.Walk(r.Step, func(step int, events []view.Event) bool {
 		for i := range events {
-			if e := &events[i]; e.Kind == view.Ticked && e.Subject == view.StallTimer {
+			if e := &events[i]; e.IsTickOf(view.StallTimer) {
 				stalled[e.Node]++
 			}
 		}

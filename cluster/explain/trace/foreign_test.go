@@ -27,9 +27,9 @@ var (
 type step func(n1, n2 *view.Node) view.Event
 
 // at returns a step that has only an event.
-func at(id view.NodeID, kind view.EventKind, subject any) step {
+func at[S view.Subject](id view.NodeID, kind view.EventKind, subject S) step {
 	return func(_, _ *view.Node) view.Event {
-		return view.Event{Kind: kind, Node: id, Subject: subject, Reason: say.New("%s", "REASON")}
+		return view.Event{Kind: kind, Node: id, Reason: say.New("%s", "REASON")}.About(subject)
 	}
 }
 
@@ -112,7 +112,7 @@ func TestTheMsgAppOfAnotherProcessShowsTheEntry(t *testing.T) {
 	t.Parallel()
 	receives := func(_, n2 *view.Node) view.Event {
 		n2.Log = n2.Log.Append(putEntry)
-		return view.Event{Kind: view.Delivered, Node: 2, Subject: &view.Message{Type: raftpb.MsgApp, From: 1, To: 2, Entries: []raftpb.Entry{putEntry}}}
+		return view.Event{Kind: view.Delivered, Node: 2}.About(&view.Message{Type: raftpb.MsgApp, From: 1, To: 2, Entries: []raftpb.Entry{putEntry}})
 	}
 	got := storyOf(func(n *view.Node) { n.Remote = n.ID == 1 }, at(2, view.Proposed, request), at(2, view.Sent, forwards), receives)
 	const want = "1 the client asked n2, which follows n1 at term 2|2 n2 forwarded it: #3 n2->n1 MsgProp|" +

@@ -76,7 +76,7 @@ func (p *put) event(step int, e *view.Event) {
 	}
 	switch e.Kind {
 	case view.Delivered:
-		p.fromRemote(step, e.Subject.(*view.Message))
+		p.fromRemote(step, e.Message())
 	case view.Ignored:
 		p.ignored(step, e)
 	case view.Advanced, view.GotResponses:
@@ -104,7 +104,7 @@ func (p *put) fromRemote(step int, m *view.Message) {
 
 // ignored tells that a node has ignored a message that would have given it the put.
 func (p *put) ignored(step int, e *view.Event) {
-	m := e.Subject.(*view.Message)
+	m := e.Message()
 	missed := func(entry *Entry) bool {
 		inSnapshot := m.Snapshot != nil && m.Snapshot.Index >= entry.Index && entry.committed(&p.h.Step(step).View)
 		n := p.node(step, e.Node)

@@ -116,19 +116,19 @@ func (r *read) event(step int, e *view.Event) {
 	case view.ReadPostponed, view.ReadIndexed, view.ReadConfirmed:
 		r.atLeader(step, e)
 	case view.Sent:
-		r.heartbeatsSent(step, e.Subject.(*view.Ready).Messages)
+		r.heartbeatsSent(step, e.Ready().Messages)
 	case view.Duplicated:
-		if sent, ok := r.sentIn[e.Subject.(*view.Message).ID]; ok {
-			r.sentIn[int(e.Count)] = sent
+		if sent, ok := r.sentIn[e.Message().ID]; ok {
+			r.sentIn[e.CopyID()] = sent
 		}
 	case view.Delivered:
-		r.delivered(step, e.Subject.(*view.Message))
+		r.delivered(step, e.Message())
 	case view.Ignored:
-		if m := e.Subject.(*view.Message); m.Type == raftpb.MsgHeartbeat && r.name(keyOf(m)) == r.context {
+		if m := e.Message(); m.Type == raftpb.MsgHeartbeat && r.name(keyOf(m)) == r.context {
 			r.tellIgnored(step, e)
 		}
 	case view.Took:
-		r.tookState(step, e.Node, e.Subject.(*view.Ready))
+		r.tookState(step, e.Node, e.Ready())
 	case view.Published, view.AppliedSnapshot:
 		waitsForIndex := r.taken && r.waits() && !r.story.OfProgram
 		if waitsForIndex && e.Node == r.story.Request.Node && e.Index >= r.index {
@@ -156,8 +156,8 @@ func (r *read) leaderLost(step int, e *view.Event) {
 // atLeader handles the events of a leader about any read.
 func (r *read) atLeader(step int, e *view.Event) {
 	context := e.ReadContext()
-	if e.Count > 0 {
-		r.names[heartbeatKey{leader: e.Node, term: e.Term, number: uint64(e.Count)}] = context
+	if e.ReadNumber() > 0 {
+		r.names[heartbeatKey{leader: e.Node, term: e.Term, number: e.ReadNumber()}] = context
 	}
 	if context != r.context || e.Peer != r.story.Request.Node {
 		if waiting := r.rounds[e.Node]; waiting != nil && e.Kind == view.ReadIndexed {
@@ -179,11 +179,11 @@ func (r *read) atLeader(step int, e *view.Event) {
 
 // queue handles the event in which a leader queues the read.
 func (r *read) queue(e *view.Event) {
-	if r.rounds[e.Node] == nil || e.Count == 0 {
+	if r.rounds[e.Node] == nil || e.ReadNumber() == 0 {
 		r.rounds[e.Node] = &round{answers: map[string][]answer{r.context: nil}, acknowledged: map[view.NodeID]uint64{}}
 	}
-	if waiting := r.rounds[e.Node]; e.Count > 0 {
-		waiting.numbers = append(waiting.numbers, uint64(e.Count))
+	if waiting := r.rounds[e.Node]; e.ReadNumber() > 0 {
+		waiting.numbers = append(waiting.numbers, e.ReadNumber())
 	}
 }
 
@@ -343,18 +343,18 @@ func (r *read) findMissedPut() *view.Request {
 		return nil
 	}
 	isAnswer := func(e view.Event) bool {
-		return e.Kind == view.Acknowledged && e.Subject.(*view.Request).ID == asked.ID
+		return e.Kind == view.Acknowledged && e.Request().ID == asked.ID
 	}
 	events := r.h.Step(r.acknowledged).Events
-	answer, applied := events[slices.IndexFunc(events, isAnswer)].Subject.(*view.Request), r.node(r.acknowledged, asked.Node).Applied
+	answer, applied := events[slices.IndexFunc(events, isAnswer)].Request(), r.node(r.acknowledged, asked.Node).Applied
 	_, e := r.h.Last(asked.Step-1, func(_ int, e *view.Event) bool {
-		put, _ := e.Subject.(*view.Request)
+		put := e.Request()
 		return e.Kind == view.Acknowledged && put.Kind == view.PutRequest && put.Key == asked.Key
 	})
 	if e == nil || e.Index <= applied {
 		return nil
 	}
-	if put := e.Subject.(*view.Request); !put.NoWait && (!answer.Found || put.Value != answer.Value) {
+	if put := e.Request(); !put.NoWait && (!answer.Found || put.Value != answer.Value) {
 		return put
 	}
 	return nil

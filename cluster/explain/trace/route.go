@@ -47,11 +47,11 @@ func (t *tracer) follow(step int, e *view.Event, events []view.Event) {
 	r := &t.route
 	switch e.Kind {
 	case view.Took:
-		t.took(step, e.Node, e.Subject.(*view.Ready))
+		t.took(step, e.Node, e.Ready())
 	case view.Sent:
-		t.sent(step, e.Node, e.Subject.(*view.Ready).Messages)
+		t.sent(step, e.Node, e.Ready().Messages)
 	case view.Delivered, view.Dropped, view.Lost, view.Duplicated:
-		if m := e.Subject.(*view.Message); t.kind.carries(m) {
+		if m := e.Message(); t.kind.carries(m) {
 			t.inFlight(step, e, m, events)
 		}
 	default:
@@ -122,8 +122,8 @@ func (t *tracer) sent(step int, id view.NodeID, messages []*view.Message) {
 func (t *tracer) inFlight(step int, e *view.Event, m *view.Message, events []view.Event) {
 	switch e.Kind {
 	case view.Duplicated:
-		t.route.flying[int(e.Count)] = true
-		t.tell(step, "#%d was duplicated as #%d", m.ID, e.Count)
+		t.route.flying[e.CopyID()] = true
+		t.tell(step, "#%d was duplicated as #%d", m.ID, e.CopyID())
 		return
 	case view.Delivered:
 		t.receive(step, m.To, m, events)

@@ -147,7 +147,7 @@ func requestsFor(h *history.Kept, key string, last int) (puts, reads []*view.Req
 			if kind != view.Proposed {
 				continue
 			}
-			switch r := events[i].Subject.(*view.Request); {
+			switch r := events[i].Request(); {
 			case r.Key != key:
 			case r.Kind == view.PutRequest:
 				puts = append(puts, r)

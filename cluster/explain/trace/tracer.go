@@ -74,7 +74,7 @@ func (t *tracer) waits() bool { return !t.answered && !t.ended }
 func (t *tracer) step(step int, events []view.Event) bool {
 	for i := range events {
 		e := &events[i]
-		if r, ok := e.Subject.(*view.Request); ok && !t.isOfChange() {
+		if r := e.Request(); r != nil && !t.isOfChange() {
 			t.client(step, e, r, events)
 		}
 		t.follow(step, e, events)
@@ -107,7 +107,7 @@ func (t *tracer) client(step int, e *view.Event, r *view.Request, events []view.
 	case e.Kind == view.Acknowledged:
 		t.answered, t.acknowledged = true, step
 		t.tell(step, "acknowledged: %v applied %d/%d", e.Node, e.Term, e.Index)
-	case e.Kind == view.Answered, e.Kind == view.Abandoned && e.Count != 0: // a program's early 204, or its error
+	case e.Kind == view.Answered, e.HTTPStatus() != 0: // a program's early 204, or its error
 		t.ended, t.hasLate204 = true, e.Kind == view.Answered
 		t.tell(step, "the client's %s", e.Reason)
 	case e.Kind == view.Abandoned:

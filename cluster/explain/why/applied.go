@@ -84,7 +84,7 @@ func (q *question) skippingStart() *view.Event {
 		case e.Kind == view.KeptStore:
 			return e.Index < q.index && q.index <= e.ConfigApplied()
 		case e.Kind == view.Published:
-			return e.Index-uint64(e.Count) < q.index && q.index <= e.Index
+			return e.Index-uint64(e.EntryCount()) < q.index && q.index <= e.Index
 		}
 		return e.Kind == view.AppliedSnapshot && q.index <= e.Index
 	})

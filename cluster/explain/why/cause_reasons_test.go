@@ -61,15 +61,15 @@ func compareReasons(t *testing.T, s *session.Session, seen map[string]bool) {
 		step := s.Lab().Step(at)
 		logged, wanted := fmt.Sprint(step.Events), []string{}
 		for _, e := range step.Events {
-			switch subject := e.Subject.(type) {
-			case *view.Ready:
-				compareAnswers(t, subject)
-			case *view.Rejection:
-				seen[fmt.Sprint(subject.Cause)] = true
-				if subject.Type == raftpb.MsgApp { // only a stack has raft's lines of level debug
+			if rd := e.Ready(); rd != nil {
+				compareAnswers(t, rd)
+			}
+			if rejection := e.Rejection(); rejection != nil {
+				seen[fmt.Sprint(rejection.Cause)] = true
+				if rejection.Type == raftpb.MsgApp { // only a stack has raft's lines of level debug
 					logged += do(t, s, fmt.Sprint("stack ", at))
 				}
-				wanted = append(wanted, loggedFor(subject, step.View.Node(e.Node))...)
+				wanted = append(wanted, loggedFor(rejection, step.View.Node(e.Node))...)
 			}
 		}
 		was, now := s.Lab().Step(at-1).View.Node(step.Node), step.View.Node(step.Node)
@@ -169,7 +169,7 @@ func TestWhyMessageHasTheReasonTheFateAndThePostponedRequest(t *testing.T) {
 func lastMessage(s *session.Session, kind raftpb.MessageType) (number int) {
 	for at := range s.Lab().View().Step + 1 {
 		if step := s.Lab().Step(at); step.Kind == view.KindTake {
-			rd := step.Events[0].Subject.(*view.Ready)
+			rd := step.Events[0].Ready()
 			for _, m := range slices.Concat(rd.Messages, rd.PeerResponses()) {
 				if m.Type == kind {
 					number = m.ID

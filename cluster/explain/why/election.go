@@ -150,7 +150,7 @@ func canStartElection(s *view.Step, e *view.Event) bool {
 	case view.Ticked:
 		return e.EndsTimeout()
 	case view.RoleChanged:
-		return e.Subject != view.Follower && s.Message != nil && s.Message.Type == raftpb.MsgTimeoutNow
+		return !e.Became(view.Follower) && s.Message != nil && s.Message.Type == raftpb.MsgTimeoutNow
 	}
 	return false
 }
@@ -168,7 +168,7 @@ func (q *question) campaignInReady(step int, events []view.Event) (*view.Node, v
 		return nil, 0 // the election had begun before
 	}
 	_, e := q.h.Last(step-1, func(_ int, e *view.Event) bool {
-		if m, ok := e.Subject.(*view.Message); ok && e.Kind == view.Delivered {
+		if m := e.Message(); m != nil && e.Kind == view.Delivered {
 			return m.To == n.ID && m.Type == raftpb.MsgTimeoutNow
 		}
 		return e.Node == n.ID && (e.Kind == view.Campaigned || e.Kind == view.Took)
@@ -184,7 +184,7 @@ func (q *question) campaignInReady(step int, events []view.Event) (*view.Node, v
 
 // became reports whether an event says that node id got a role.
 func became(e *view.Event, id view.NodeID, role view.Role) bool {
-	return e.Kind == view.RoleChanged && e.Node == id && e.Subject == role
+	return e.Kind == view.RoleChanged && e.Node == id && e.Became(role)
 }
 
 // electedIn returns the last step in which a node became leader, and that event. The event is nil if it is no longer kept.
@@ -264,13 +264,13 @@ func (q *election) tellTimeout() {
 // tellTransfer names the leader whose MsgTimeoutNow has started the election.
 func (q *election) tellTransfer() {
 	_, e := q.h.Last(q.step, func(_ int, e *view.Event) bool {
-		m, _ := e.Subject.(*view.Message)
+		m := e.Message()
 		return e.Kind == view.Delivered && m.To == q.node.ID && m.Type == raftpb.MsgTimeoutNow
 	})
 	if e == nil {
 		return
 	}
-	m := e.Subject.(*view.Message)
+	m := e.Message()
 	transfers := func(step int) bool {
 		l := q.h.Step(step).View.Node(m.From)
 		return l != nil && l.Up && l.Transferee == m.To
@@ -304,11 +304,11 @@ func (q *election) follow() {
 			switch e := &events[i]; {
 			case wentDown(e, q.node.ID):
 				q.down, q.end = true, step
-			case e.Kind == view.RoleChanged && e.Node == q.node.ID && e.Subject != view.PreCandidate:
-				if q.role == view.PreCandidate && e.Subject == view.Candidate {
+			case e.Kind == view.RoleChanged && e.Node == q.node.ID && !e.Became(view.PreCandidate):
+				if q.role == view.PreCandidate && e.Became(view.Candidate) {
 					q.preWon = step
 				}
-				q.role, q.end = e.Subject.(view.Role), step
+				q.role, q.end = e.Role(), step
 			}
 		}
 	}

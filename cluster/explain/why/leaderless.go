@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster/explain/whycause"
 	"raftviz/cluster/nodefacts"
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -118,13 +119,12 @@ func (q *question) quorumLost() {
 // oldConfigurations names those of some nodes that count votes in an old configuration: their log has a change of the
 // voters, but they do not know that it is committed.
 func (q *question) oldConfigurations(ids []view.NodeID) {
-	type position struct{ term, index uint64 }
-	var order []position
-	holders := map[position][]view.NodeID{}
+	var order []raftlog.Position
+	holders := map[raftlog.Position][]view.NodeID{}
 	for _, id := range ids {
 		n := q.v.Node(id)
 		if e := pendingChange(n); e != nil {
-			at := position{e.Term, e.Index}
+			at := raftlog.At(e.Term, e.Index)
 			if holders[at] == nil {
 				order = append(order, at)
 			}
@@ -134,7 +134,7 @@ func (q *question) oldConfigurations(ids []view.NodeID) {
 	for _, at := range order {
 		n := q.v.Node(holders[at][0])
 		q.Linef("%s is in the log of %s; a candidate that has not applied it still needs %s",
-			nodefacts.SayEntryAt(n, at.index), names(holders[at], say.Word(" and ")), nodefacts.SayMajority(n.Config))
+			nodefacts.SayEntryAt(n, at.Index), names(holders[at], say.Word(" and ")), nodefacts.SayMajority(n.Config))
 	}
 }
 

@@ -122,7 +122,7 @@ func (q *question) notServing() {
 	}
 	q.sayCause(whycause.NotServing(n))
 	q.recall(0, func(e *view.Event) bool {
-		return e.Node == n.ID && e.Kind == view.Omitted && e.Subject == rule.WaitForNil
+		return e.Node == n.ID && e.Kind == view.Omitted && e.Rule() == rule.WaitForNil
 	})
 }
 

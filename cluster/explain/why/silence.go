@@ -93,7 +93,7 @@ func (q *election) silenceOf(lead view.NodeID) (s silence) {
 		events := q.h.Step(step).Events
 		for i := range events {
 			e := &events[i]
-			m, _ := e.Subject.(*view.Message)
+			m := e.Message()
 			switch {
 			case m == nil && e.Node == lead:
 				s.countTick(e, q.h.Step(step-1).View.Node(lead))
@@ -116,9 +116,9 @@ func (s *silence) countTick(e *view.Event, before *view.Node) {
 		if before.FsyncLeft > 0 && before.Stage == view.TriggerSnapshot {
 			s.inSnapshot++
 		}
-	case e.Subject == view.StallTimer:
+	case e.IsTickOf(view.StallTimer):
 		s.stalled++
-	case e.Subject == view.HeartbeatTimer:
+	case e.IsTickOf(view.HeartbeatTimer):
 		s.ticks++
 	}
 }
@@ -131,7 +131,7 @@ func (q *election) ticksOfSilence(before *view.Node) (ticks, stalled int) {
 		for i := range events {
 			if e := &events[i]; step > since && e.Kind == view.Ticked && e.Node == before.ID {
 				ticks++
-				if e.Subject == view.StallTimer {
+				if e.IsTickOf(view.StallTimer) {
 					stalled++
 				}
 			}
@@ -147,7 +147,7 @@ func (q *election) silenceBegan(before *view.Node) int {
 		return q.timerBegan()
 	}
 	step, _ := q.h.Last(q.step, func(_ int, e *view.Event) bool { // a refused campaign also resets the timer
-		m, _ := e.Subject.(*view.Message)
+		m := e.Message()
 		isReceived := e.Kind == view.Delivered && m.To == before.ID
 		return isReceived && m.From == before.Lead && m.Term == before.Term && nodefacts.IsFromLeader(m)
 	})

@@ -97,7 +97,7 @@ func (q *question) isUnsent(id view.NodeID, index uint64) bool {
 		return false
 	}
 	_, e := q.h.Last(q.at, func(_ int, e *view.Event) bool {
-		sends := e.Kind == view.Sent && e.Node == l.ID && slices.ContainsFunc(e.Subject.(*view.Ready).Messages, carries)
+		sends := e.Kind == view.Sent && e.Node == l.ID && slices.ContainsFunc(e.Ready().Messages, carries)
 		return sends || became(e, l.ID, view.Leader)
 	})
 	return e != nil && e.Kind != view.Sent
@@ -120,7 +120,7 @@ func (q *question) isUnderWay(id view.NodeID, index uint64) bool {
 // voters must acknowledge the target for a majority.
 func (q *question) tallyHalf(which *say.Text, voters []view.NodeID, target uint64) (missing int) {
 	l := q.leader
-	missing = len(voters)/2 + 1
+	missing = view.Quorum(len(voters))
 	q.Linef("leader %v, term %d; it needs %d of %d voters%s:", l.ID, l.Term, missing, len(voters), which)
 	for _, id := range voters {
 		p, n := l.ProgressOf(id), q.v.Node(id)

@@ -18,7 +18,7 @@ func (q *question) decision(step int, voter *view.Node, r *view.Message) (grante
 		switch {
 		case e.Node != voter.ID:
 		case e.Kind == view.Rejected:
-			return false, e.Subject.(*view.Rejection).Reason()
+			return false, e.Rejection().Reason()
 		case e.Kind == view.Ignored:
 			return false, say.New("the request was ignored, because %s", e.Reason)
 		case e.Kind == view.VoteIgnored && voter.Lead == voter.ID:
@@ -26,7 +26,7 @@ func (q *question) decision(step int, voter *view.Node, r *view.Message) (grante
 		case e.Kind == view.VoteIgnored && voter.ClockSkew != 0:
 			return false, say.New("%v has heard from leader %v, and measures its lease with a clock at %d%%", voter.ID, voter.Lead, voter.ClockPercent())
 		case e.Kind == view.VoteIgnored:
-			return false, say.New("%v has heard from leader %v, whose lease ends in %d ticks", voter.ID, voter.Lead, e.Count)
+			return false, say.New("%v has heard from leader %v, whose lease ends in %d ticks", voter.ID, voter.Lead, e.LeaseTicks())
 		}
 	}
 	if rejection := voter.RejectionOf(r); rejection != nil { // recordings do not have the event
@@ -69,7 +69,7 @@ func (q *question) roundOf(r *view.Message, from, to int) *round {
 	q.h.Walk(from, func(step int, events []view.Event) bool {
 		for i := range events {
 			e := &events[i]
-			switch m, _ := e.Subject.(*view.Message); {
+			switch m := e.Message(); {
 			case e.Node == r.From && e.CountsOwnVote():
 				rd.ownCounted = step > from // in the first step, it is the pre-vote
 			case e.Kind == view.Crashed || e.Kind == view.Stopped:
@@ -124,7 +124,7 @@ func (rd *round) answers(m *view.Message) bool {
 
 // request records an event of the request.
 func (b *ballot) request(q *question, step int, e *view.Event) {
-	m := e.Subject.(*view.Message)
+	m := e.Message()
 	decidesAnew := !b.granted || b.diedWithAnswer()
 	switch voter := q.h.Step(step - 1).View.Node(m.To); {
 	case e.Kind == view.Lost || e.Kind == view.Dropped:
@@ -158,7 +158,7 @@ func (b *ballot) answer(e *view.Event) {
 	case e.Kind == view.Lost || e.Kind == view.Dropped:
 		b.lostAnswer = whyLost(e)
 	case e.Kind == view.Delivered && !b.counted:
-		granted := !e.Subject.(*view.Message).Reject
+		granted := !e.Message().Reject
 		if granted != b.granted {
 			b.refusal = nil // the answer is that to an earlier request
 		}

@@ -256,7 +256,7 @@ func (f Finder) held(matches func(*view.Message) bool) Cause {
 func (f Finder) lastEnd(l *view.Node, matches func(*view.Message) bool) (int, *view.Event) {
 	step, e := f.h.Last(f.at, func(_ int, e *view.Event) bool {
 		ends := e.Kind == view.Delivered || e.Kind == view.Lost || e.Kind == view.Dropped
-		return ends && matches(e.Subject.(*view.Message)) || e.Kind == view.RoleChanged && e.Node == l.ID
+		return ends && matches(e.Message()) || e.Kind == view.RoleChanged && e.Node == l.ID
 	})
 	if e != nil && e.Kind == view.RoleChanged {
 		return step, nil
@@ -270,7 +270,7 @@ func (f Finder) lost(l *view.Node, matches func(*view.Message) bool) Cause {
 	if e == nil || e.Kind == view.Delivered || f.isInFlight(matches) {
 		return Cause{}
 	}
-	m := e.Subject.(*view.Message)
+	m := e.Message()
 	if e.Kind == view.Dropped {
 		return Between(Message, m.From, m.To, say.New("#%d %v->%v %v was dropped in step %d", m.ID, m.From, m.To, m.Type, step)).delaying()
 	}
@@ -294,7 +294,7 @@ func (f Finder) unusableSnapshot(l *view.Node, id view.NodeID) Cause {
 	if end == nil {
 		return Cause{}
 	}
-	sent := end.Subject.(*view.Message).Snapshot
+	sent := end.Message().Snapshot
 	if sent.Config.Has(id) || sent.Index != l.Disk.Snapshot {
 		return Cause{}
 	}
@@ -311,7 +311,7 @@ func (f Finder) unreported(l *view.Node, id view.NodeID) Cause {
 	}
 	sent, end := f.lastEnd(l, isNeeded)
 	_, omitted := f.h.Since(sent).Last(f.at, func(_ int, e *view.Event) bool {
-		return e.Kind == view.Omitted && e.Subject == rule.NoReportSnapshot && e.Node == l.ID && e.Peer == id
+		return e.Kind == view.Omitted && e.Rule() == rule.NoReportSnapshot && e.Node == l.ID && e.Peer == id
 	})
 	if end == nil || omitted == nil {
 		return Cause{}

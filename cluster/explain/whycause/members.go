@@ -50,7 +50,7 @@ func (f Finder) removedBy(n *view.Node) (removal *raftpb.Entry) {
 			if e.Kind != view.ConfigChanged {
 				continue
 			}
-			entry, after := e.Subject.(*raftpb.Entry), f.h.Step(step).View.Node(e.Node)
+			entry, after := e.Entry(), f.h.Step(step).View.Node(e.Node)
 			if entry.Index < newest || !after.Up || f.v.CommittedTerm(entry.Index) != entry.Term {
 				continue
 			}
@@ -152,7 +152,7 @@ func (f Finder) isInEffect(proposed *view.Event, since int) bool {
 		applied = max(applied, n.Applied)
 	}
 	_, e := f.h.Since(since).Last(f.at, func(_ int, e *view.Event) bool {
-		entry, _ := e.Subject.(*raftpb.Entry)
+		entry := e.Entry()
 		return e.Kind == view.ConfigChanged && entry.Index > applied && proposed.Proposes(entry)
 	})
 	return e != nil

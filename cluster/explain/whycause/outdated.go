@@ -20,7 +20,7 @@ func (f Finder) newestChange() (change *raftpb.Entry, after *view.Config) {
 			if e.Kind != view.ConfigChanged {
 				continue
 			}
-			entry, n := e.Subject.(*raftpb.Entry), f.h.Step(step).View.Node(e.Node)
+			entry, n := e.Entry(), f.h.Step(step).View.Node(e.Node)
 			isNewest := change == nil || entry.Index > change.Index
 			if isNewest && n.Up && f.v.CommittedTerm(entry.Index) == entry.Term {
 				change, after = entry, n.Config
@@ -65,7 +65,7 @@ func (f Finder) SurvivedRemoval(n *view.Node) Cause {
 		return Cause{}
 	}
 	step, last := f.h.Last(f.at, func(_ int, e *view.Event) bool {
-		return e.Node == n.ID && (e.Kind == view.Started || e.Kind == view.ConfigChanged && isSimpleRemoval(e.Subject.(*raftpb.Entry), n.ID))
+		return e.Node == n.ID && (e.Kind == view.Started || e.Kind == view.ConfigChanged && isSimpleRemoval(e.Entry(), n.ID))
 	})
 	if last == nil || last.Kind == view.Started {
 		return Cause{}
@@ -74,7 +74,7 @@ func (f Finder) SurvivedRemoval(n *view.Node) Cause {
 		return Cause{}
 	}
 	return because(say.New("%v has a reused ID: it applied %s in step %d, and runs on only because the same Ready added it again; raftexample would have ended",
-		n.ID, view.SayEntry(last.Subject.(*raftpb.Entry)), step))
+		n.ID, view.SayEntry(last.Entry()), step))
 }
 
 // isSimpleRemoval reports whether an entry removes a node in the way that raftexample knows.

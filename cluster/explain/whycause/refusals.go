@@ -28,7 +28,7 @@ func (f Finder) Refusals(candidate view.NodeID) (all []Cause) {
 		if (candidate == 0 || e.Peer == candidate) && !slices.ContainsFunc(all, isKnown) {
 			all = known(append(all, f.refusal(step, e)))
 		}
-		isWin := e.Kind == view.RoleChanged && e.Subject == view.Leader
+		isWin := e.Became(view.Leader)
 		return isWin || len(all) == maxRefusals || f.h.Step(step).Tick < oldest
 	})
 	slices.Reverse(all)
@@ -37,7 +37,7 @@ func (f Finder) Refusals(candidate view.NodeID) (all []Cause) {
 
 // refusal returns the cause for an event in which a voter refuses a candidate, unless its reason has ended.
 func (f Finder) refusal(step int, e *view.Event) Cause {
-	r, _ := e.Subject.(*view.Rejection)
+	r := e.Rejection()
 	isRejection := e.Kind == view.Rejected && r.Type != raftpb.MsgApp
 	if !isRejection && e.Kind != view.VoteIgnored {
 		return Cause{}

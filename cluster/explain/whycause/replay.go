@@ -20,7 +20,7 @@ func (f Finder) StaleReplay() (*say.Text, []Cause) {
 	if i < 0 {
 		return nil, nil
 	}
-	get := s.Events[i].Subject.(*view.Request)
+	get := s.Events[i].Request()
 	replay, n := s.View.Node(get.Node).Replay(), f.v.Node(get.Node)
 	if replay == nil || replay.KeepsStore || !n.Up {
 		return nil, nil
@@ -46,8 +46,8 @@ func (f Finder) hasOnlyWorkSince(step int) bool {
 // newestPut returns the acknowledgement of the put of a key that has the highest index before a step, nil for none.
 func (f Finder) newestPut(key string, before int) (newest *view.Event) {
 	f.h.Last(before-1, func(_ int, e *view.Event) bool {
-		r, isRequest := e.Subject.(*view.Request)
-		isPut := isRequest && e.Kind == view.Acknowledged && r.Kind == view.PutRequest && r.Key == key
+		r := e.Request()
+		isPut := r != nil && e.Kind == view.Acknowledged && r.Kind == view.PutRequest && r.Key == key
 		if isPut && (newest == nil || e.Index > newest.Index) {
 			newest = e
 		}

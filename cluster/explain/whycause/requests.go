@@ -61,7 +61,7 @@ func (f Finder) afterLoss(r *view.Request, present Cause) []Cause {
 // endsWithAbandonment reports whether the client gives up in the last moment of a story. The loss then comes before it.
 func (f Finder) endsWithAbandonment(s *trace.Story) bool {
 	return len(s.Moments) > 0 && slices.ContainsFunc(f.h.Step(s.Moments[len(s.Moments)-1].Step).Events, func(e view.Event) bool {
-		return e.Kind == view.Abandoned && isSameRequest(e.Subject.(*view.Request), s.Request)
+		return e.Kind == view.Abandoned && isSameRequest(e.Request(), s.Request)
 	})
 }
 
@@ -90,7 +90,7 @@ func (f Finder) IsAnsweredRead(r *view.Request) bool {
 		return false
 	}
 	_, e := f.h.Last(f.at, func(_ int, e *view.Event) bool {
-		return e.Kind == view.Acknowledged && isSameRequest(e.Subject.(*view.Request), r)
+		return e.Kind == view.Acknowledged && isSameRequest(e.Request(), r)
 	})
 	return e != nil
 }

@@ -70,7 +70,7 @@ func (f Finder) WasDropped(n *view.Node) bool {
 // The node is nil for none.
 func (f Finder) lastAlone() (int, *view.Node) {
 	step, e := f.h.Last(f.at, func(step int, e *view.Event) bool {
-		isAlone := e.Kind == view.Started && e.Subject == view.StartAlone
+		isAlone := e.StartedAs(view.StartAlone)
 		return isAlone && e.Index > f.commitBefore(step, e.Node)
 	})
 	if e == nil {

@@ -72,7 +72,7 @@ func (f Finder) electedWithout(term, index uint64) Cause {
 // electionOf returns the step in which the leader of a term was elected, and the leader as it was then. It is nil for none.
 func (f Finder) electionOf(term uint64) (int, *view.Node) {
 	step, e := f.h.Last(f.at, func(_ int, e *view.Event) bool {
-		return e.Kind == view.RoleChanged && e.Subject == view.Leader && e.Term == term
+		return e.Became(view.Leader) && e.Term == term
 	})
 	if e == nil {
 		return step, nil

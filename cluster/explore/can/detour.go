@@ -5,8 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"go.etcd.io/etcd/raft/v3/raftpb"
-
 	"raftviz/cluster/command"
 	"raftviz/cluster/condition"
 	"raftviz/cluster/explore/internal/engine"
@@ -94,7 +92,7 @@ func (r *replay) changeOfMembers() (what *say.Text) {
 			if e.Kind == view.ConfigProposed && proposed == 0 {
 				proposed = r.before(i).Node(e.Node).Log.Last() + 1
 			}
-			entry, _ := e.Subject.(*raftpb.Entry)
+			entry := e.Entry()
 			if e.Kind == view.ConfigChanged && proposed != 0 && entry.Index >= max(proposed, applied+1) {
 				applied, what = entry.Index, r.sayMembers(s.View.Node(e.Node).Config)
 			}

@@ -42,10 +42,10 @@ func (r *replay) staleGet(s *view.Step) *say.Text {
 	if i < 0 || s.Timing.StaleGet != s.Step {
 		return nil
 	}
-	get := s.Events[i].Subject.(*view.Request)
+	get := s.Events[i].Request()
 	var puts []view.AcknowledgedPut
 	r.history.Last(s.Step, func(step int, e *view.Event) bool {
-		if put, _ := e.Subject.(*view.Request); e.Kind == view.Acknowledged && put.Kind == view.PutRequest {
+		if put := e.Request(); e.Kind == view.Acknowledged && put.Kind == view.PutRequest {
 			puts = append(puts, view.AcknowledgedPut{Put: put, Index: e.Index, Step: step})
 		}
 		return false

@@ -5,6 +5,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -98,26 +99,23 @@ func (all *passages) note(before *view.View, s *view.Step, e *view.Event) {
 		all.noteOverwrite(m.From, e)
 	case m.Type != raftpb.MsgVote:
 	case e.Kind == view.Voted:
-		all.election(m.From, m.Term, position{m.LogTerm, m.Index}).noteVote(s, before.Node(e.Node))
+		all.election(m.From, m.Term, raftlog.At(m.LogTerm, m.Index)).noteVote(s, before.Node(e.Node))
 	case e.Kind == view.Rejected:
-		el := all.election(m.From, m.Term, position{m.LogTerm, m.Index})
-		el.remarks = append(el.remarks, e.Subject.(*view.Rejection).Sentence())
+		el := all.election(m.From, m.Term, raftlog.At(m.LogTerm, m.Index))
+		el.remarks = append(el.remarks, e.Rejection().Sentence())
 	}
 }
 
-func isWin(e *view.Event) bool { return e.Kind == view.RoleChanged && e.Subject == view.Leader }
+func isWin(e *view.Event) bool { return e.Became(view.Leader) }
 
-// position is the term and the index of an entry.
-type position struct{ term, index uint64 }
-
-func endOf(l *view.Log) position { return position{l.Term(l.Last()), l.Last()} }
+func endOf(l *view.Log) raftlog.Position { return raftlog.At(l.Term(l.Last()), l.Last()) }
 
 // election is the campaign of one candidate for one term. One that nobody answers has no passage.
 type election struct {
 	candidate view.NodeID
 	term      uint64
 	// end is the last entry of the candidate's log.
-	end   position
+	end   raftlog.Position
 	isWon bool
 	// The voters, by what the candidate's log has compared with theirs.
 	byTerm, byLength, byEqual []view.NodeID
@@ -128,7 +126,7 @@ type election struct {
 }
 
 // election returns the passage of a campaign. It adds one if there is none.
-func (all *passages) election(candidate view.NodeID, term uint64, end position) *election {
+func (all *passages) election(candidate view.NodeID, term uint64, end raftlog.Position) *election {
 	for _, e := range *all {
 		if el, ok := e.(*election); ok && el.candidate == candidate && el.term == term {
 			return el
@@ -145,9 +143,9 @@ func (el *election) noteVote(s *view.Step, voter *view.Node) {
 	switch own := endOf(voter.Log); {
 	case deviation >= 0:
 		el.remarks = append(el.remarks, say.New("%s.", s.Events[deviation].Reason))
-	case el.end.term > own.term:
+	case el.end.Term > own.Term:
 		el.byTerm = withNode(el.byTerm, voter.ID)
-	case el.end.index > own.index:
+	case el.end.Index > own.Index:
 		el.byLength = withNode(el.byLength, voter.ID)
 	default:
 		el.byEqual = withNode(el.byEqual, voter.ID)
@@ -156,9 +154,9 @@ func (el *election) noteVote(s *view.Step, voter *view.Node) {
 
 func (el *election) tell(l *say.Lines) {
 	if el.isWon {
-		l.Linef("%v wins term %d with a log that ends at %d/%d.", el.candidate, el.term, el.end.term, el.end.index)
+		l.Linef("%v wins term %d with a log that ends at %d/%d.", el.candidate, el.term, el.end.Term, el.end.Index)
 	} else {
-		l.Linef("%v asks for votes in term %d with a log that ends at %d/%d.", el.candidate, el.term, el.end.term, el.end.index)
+		l.Linef("%v asks for votes in term %d with a log that ends at %d/%d.", el.candidate, el.term, el.end.Term, el.end.Index)
 	}
 	if el.earlier != nil {
 		l.Linef("  It has had the vote of %s since before the script.", sayNodes(el.earlier))
@@ -180,13 +178,13 @@ func (el *election) tell(l *say.Lines) {
 // overwrite is the replacement of one entry by a leader.
 type overwrite struct {
 	leader   view.NodeID
-	old, new position
+	old, new raftlog.Position
 	// on are the nodes that had the old entry. Those in withLater had entries after it.
 	on, withLater []view.NodeID
 }
 
 func (all *passages) noteOverwrite(leader view.NodeID, e *view.Event) {
-	o := &overwrite{leader: leader, old: position{e.Subject.(*raftpb.Entry).Term, e.Index}, new: position{e.Term, e.Index}}
+	o := &overwrite{leader: leader, old: raftlog.At(e.Entry().Term, e.Index), new: raftlog.At(e.Term, e.Index)}
 	at := slices.IndexFunc(*all, func(e passage) bool {
 		known, ok := e.(*overwrite)
 		return ok && known.leader == o.leader && known.old == o.old && known.new == o.new
@@ -197,13 +195,13 @@ func (all *passages) noteOverwrite(leader view.NodeID, e *view.Event) {
 		o = (*all)[at].(*overwrite)
 	}
 	o.on = withNode(o.on, e.Node)
-	if e.Count > 0 {
+	if e.RemovedEntryCount() > 0 {
 		o.withLater = withNode(o.withLater, e.Node)
 	}
 }
 
 func (o *overwrite) tell(l *say.Lines) {
-	l.Linef("%v overwrites %d/%d with %d/%d on %s.", o.leader, o.old.term, o.old.index, o.new.term, o.new.index, sayNodes(o.on))
+	l.Linef("%v overwrites %d/%d with %d/%d on %s.", o.leader, o.old.Term, o.old.Index, o.new.Term, o.new.Index, sayNodes(o.on))
 	if o.withLater != nil {
 		l.Linef("  This also removes the rest of the log of %s.", sayNodes(o.withLater))
 	}

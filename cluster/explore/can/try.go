@@ -159,7 +159,7 @@ func (t *try) minorityWith(id view.NodeID) []view.NodeID {
 func (t *try) quorumWith(ids ...view.NodeID) []view.NodeID {
 	v := t.Lab.View()
 	quorum := v.Where(func(n *view.Node) bool { return !n.Removed && !n.Learner || slices.Contains(ids, n.ID) })
-	size := len(quorum)/2 + 1
+	size := view.Quorum(len(quorum))
 	for _, id := range slices.Concat(t.inquiry.kept.nodes, []view.NodeID{v.Leader()}, t.shuffled(quorum)) {
 		if len(quorum) > size && !slices.Contains(ids, id) {
 			quorum = slices.DeleteFunc(quorum, func(other view.NodeID) bool { return other == id })

@@ -84,7 +84,7 @@ func (t *try) rivals(view.NodeID) {
 
 // voteAndReboot restarts the voters of a candidate, before they get the request of a rival.
 func (t *try) voteAndReboot(id view.NodeID) {
-	quorum := t.groupWith(id, len(t.Lab.View().Nodes)/2+1)
+	quorum := t.groupWith(id, view.Quorum(len(t.Lab.View().Nodes)))
 	outside := t.Lab.View().Where(func(n *view.Node) bool { return !slices.Contains(quorum, n.ID) })
 	t.partition(quorum)
 	t.elect(id)
@@ -148,7 +148,7 @@ func (t *try) changeLeaders() {
 
 // electByQuorum holds an election among a majority. The others hear nothing yet.
 func (t *try) electByQuorum(id view.NodeID) {
-	quorum := t.groupWith(id, len(t.Lab.View().Nodes)/2+1)
+	quorum := t.groupWith(id, view.Quorum(len(t.Lab.View().Nodes)))
 	t.heal()
 	for _, voter := range quorum {
 		t.wake(voter)

@@ -48,7 +48,7 @@ func holds(c *condition.Condition, v *view.View) (bool, error) {
 // behind them. Raft promises nothing after such an election, so it would prove any loss. In a task, only its Rules decide.
 func (in *inquiry) isUseless(lab *cluster.Lab, s *view.Step) bool {
 	for i := 0; i < len(s.Events) && in.Rules == nil; i++ {
-		if e := &s.Events[i]; e.Kind == view.RoleChanged && e.Subject == view.Leader && e.Term <= lab.Given().LastTerm() {
+		if e := &s.Events[i]; e.Became(view.Leader) && e.Term <= lab.Given().LastTerm() {
 			return true
 		}
 	}

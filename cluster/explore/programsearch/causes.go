@@ -107,7 +107,7 @@ func lastSnapshot(l *cluster.Lab, from, to view.NodeID) (sent *view.Message, ste
 		if e.Kind != view.Sent {
 			return false
 		}
-		for _, m := range e.Subject.(*view.Ready).Messages {
+		for _, m := range e.Ready().Messages {
 			if m.From == from && m.To == to && m.Snapshot != nil {
 				sent = m
 			}

@@ -128,8 +128,8 @@ func lastGap(l *cluster.Lab, ticks int, sender view.NodeID) *say.Text {
 	members := engine.NewestMembers(now)
 	for step := now.Step; step > 0 && l.Step(step).Tick > now.Tick-ticks; step-- {
 		for _, e := range l.Step(step).Events {
-			m, isMessage := e.Subject.(*view.Message)
-			if e.Kind == view.Lost && isMessage && members.Has(m.From) && members.Has(m.To) && (sender == 0 || m.From == sender) {
+			m := e.Message()
+			if e.Kind == view.Lost && m != nil && members.Has(m.From) && members.Has(m.To) && (sender == 0 || m.From == sender) {
 				return e.Reason
 			}
 		}

@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"strings"
 
-	"go.etcd.io/etcd/raft/v3/raftpb"
-
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/debuggee"
@@ -34,7 +32,7 @@ func wasRemoved(l *cluster.Lab, v *view.View, n *view.Node) bool {
 		return true
 	}
 	_, removal := l.Kept().Last(v.Step, func(_ int, e *view.Event) bool {
-		return e.Kind == view.ConfigChanged && nodefacts.Removes(e.Subject.(*raftpb.Entry), n.ID)
+		return e.Kind == view.ConfigChanged && nodefacts.Removes(e.Entry(), n.ID)
 	})
 	return removal != nil && !engine.NewestMembers(v).Has(n.ID)
 }

@@ -71,7 +71,7 @@ func (t *tally) count(e *view.Event) {
 		t.crashes++
 	case e.Kind == view.Dropped, e.Kind == view.LinksChanged && !e.IsRepair():
 		t.linkFaults++
-	case e.Kind == view.RoleChanged && e.Subject == view.Leader:
+	case e.Became(view.Leader):
 		t.elections++
 	case harmstory.TakesSnapshot(e):
 		t.snapshots++

@@ -48,16 +48,16 @@ func Read(walk func(from int, each func(step int, events []view.Event) bool)) *P
 }
 
 func (p *Past) read(e *view.Event) {
-	switch about := e.Subject.(type) {
-	case *view.Request:
-		p.keys[about.Key] = true
-		if e.Kind == view.Proposed && about.Kind == view.PutRequest {
-			p.puts[about.ID] = about
-			p.putsOf[about.Key] = append(p.putsOf[about.Key], about)
+	if r := e.Request(); r != nil {
+		p.keys[r.Key] = true
+		if e.Kind == view.Proposed && r.Kind == view.PutRequest {
+			p.puts[r.ID] = r
+			p.putsOf[r.Key] = append(p.putsOf[r.Key], r)
 		}
-	case *view.Ready:
+	}
+	if rd := e.Ready(); rd != nil {
 		if e.Kind == view.Took {
-			p.readReady(e.Node, about)
+			p.readReady(e.Node, rd)
 		}
 	}
 }

@@ -22,7 +22,7 @@ func pastOf(log []uint64, unseen uint64) *Past {
 	var events []view.Event
 	rd := &view.Ready{}
 	for id := uint64(1); id <= 4; id++ {
-		events = append(events, view.Event{Kind: view.Proposed, Subject: &view.Request{ID: id, Key: "x", Value: fmt.Sprint(id)}})
+		events = append(events, view.Event{Kind: view.Proposed}.About(&view.Request{ID: id, Key: "x", Value: fmt.Sprint(id)}))
 		if id != unseen {
 			rd.Entries = append(rd.Entries, entryOf(0, id))
 		}
@@ -30,7 +30,7 @@ func pastOf(log []uint64, unseen uint64) *Past {
 	for i, id := range log {
 		rd.CommittedEntries = append(rd.CommittedEntries, entryOf(i+1, id))
 	}
-	events = append(events, view.Event{Kind: view.Took, Node: 1, Subject: rd})
+	events = append(events, view.Event{Kind: view.Took, Node: 1}.About(rd))
 	return Read(func(_ int, each func(int, []view.Event) bool) { each(0, events) })
 }
 
@@ -66,12 +66,12 @@ func pastAfter(events ...view.Event) *Past {
 
 func TestOnlyProposedPutsAndTakenReadiesCount(t *testing.T) {
 	put := func(id uint64) view.Event {
-		return view.Event{Kind: view.Proposed, Subject: &view.Request{ID: id, Key: "x", Value: fmt.Sprint(id)}}
+		return view.Event{Kind: view.Proposed}.About(&view.Request{ID: id, Key: "x", Value: fmt.Sprint(id)})
 	}
 	entry := func(index, id uint64) []raftpb.Entry {
 		return []raftpb.Entry{{Index: index, Data: kv.Put{Key: "x", ID: id}.Encode()}}
 	}
-	took := func(rd view.Ready) view.Event { return view.Event{Kind: view.Took, Node: 1, Subject: &rd} }
+	took := func(rd view.Ready) view.Event { return view.Event{Kind: view.Took, Node: 1}.About(&rd) }
 	second := view.Ready{Entries: entry(2, 2), CommittedEntries: entry(2, 2)}
 	for name, tt := range map[string]struct {
 		events []view.Event
@@ -79,9 +79,9 @@ func TestOnlyProposedPutsAndTakenReadiesCount(t *testing.T) {
 	}{
 		"a later put":          {[]view.Event{put(2), took(second)}, "2 true [2]"},
 		"a forwarded put":      {[]view.Event{put(2), took(view.Ready{Messages: []*view.Message{{Entries: entry(0, 2)}}})}, "1 true [1]"},
-		"a read":               {[]view.Event{{Kind: view.Proposed, Subject: &view.Request{ID: 2, Kind: view.ReadRequest, Key: "x"}}}, "1 true [1]"},
-		"an answer":            {[]view.Event{{Kind: view.Abandoned, Subject: put(2).Subject}}, "1 true [1]"},
-		"a Ready that is sent": {[]view.Event{put(2), {Kind: view.Sent, Subject: &second}}, "1 true [1 2]"},
+		"a read":               {[]view.Event{view.Event{Kind: view.Proposed}.About(&view.Request{ID: 2, Kind: view.ReadRequest, Key: "x"})}, "1 true [1]"},
+		"an answer":            {[]view.Event{view.Event{Kind: view.Abandoned}.About(new(put(2)).Request())}, "1 true [1]"},
+		"a Ready that is sent": {[]view.Event{put(2), view.Event{Kind: view.Sent}.About(&second)}, "1 true [1 2]"},
 		"a forgotten request":  {[]view.Event{took(second)}, "1 true [1]"},
 		"a restored index":     {[]view.Event{put(2), took(second), took(view.Ready{CommittedEntries: []raftpb.Entry{{Index: 2}}})}, "1 true [1]"},
 	} {
@@ -94,7 +94,7 @@ func TestOnlyProposedPutsAndTakenReadiesCount(t *testing.T) {
 }
 
 func TestAStoreMayBeAheadUpToASnapshot(t *testing.T) {
-	took := func(rd view.Ready) view.Event { return view.Event{Kind: view.Took, Node: 2, Subject: &rd} }
+	took := func(rd view.Ready) view.Event { return view.Event{Kind: view.Took, Node: 2}.About(&rd) }
 	p := pastAfter(took(view.Ready{Snapshot: &view.Snapshot{Index: 9}}), took(view.Ready{CommittedEntries: []raftpb.Entry{{Index: 1}}}))
 	if !p.MayBeAhead(&view.Node{ID: 2, Applied: 8}) || p.MayBeAhead(&view.Node{ID: 2, Applied: 9}) {
 		t.Error("only a node below the index of its snapshot can be ahead")
@@ -102,7 +102,7 @@ func TestAStoreMayBeAheadUpToASnapshot(t *testing.T) {
 }
 
 func TestTheKeysComeFromRequestsAndStores(t *testing.T) {
-	p := pastAfter(view.Event{Kind: view.Got, Subject: &view.Request{Key: "z"}}, view.Event{Kind: view.Proposed, Subject: &view.Request{Key: "a"}})
+	p := pastAfter(view.Event{Kind: view.Got}.About(&view.Request{Key: "z"}), view.Event{Kind: view.Proposed}.About(&view.Request{Key: "a"}))
 	if got := fmt.Sprint(p.KeysAnd([]*view.Node{{KV: kv.NewState(map[string]string{"m": "1"})}}), p.Keys()); got != "[a m z] [a z]" {
 		t.Errorf("the keys are %s", got)
 	}

@@ -13,7 +13,7 @@ func publishing(first, last uint64) view.Step {
 }
 
 func about(kind view.EventKind, e *raftpb.Entry) view.Step {
-	return stepOf(view.Event{Kind: kind, Subject: e})
+	return stepOf(view.Event{Kind: kind}.About(e))
 }
 
 func snapshotAt(index uint64) view.Step {

@@ -15,10 +15,10 @@ import (
 
 // appliedChange removes a ConfChange from those that wait.
 func (m *member) appliedChange(e *view.Event) {
-	i := max(slices.IndexFunc(m.changes, func(c change) bool { return m.recorded() && e.Subject == c.entry }), 0)
+	i := max(slices.IndexFunc(m.changes, func(c change) bool { return m.recorded() && e.Entry() == c.entry }), 0)
 	m.changes = slices.Delete(m.changes, i, min(i+1, len(m.changes)))
 	if m.atAdvance != nil && m.atAdvance.Role == view.Leader && len(m.changes) == 0 {
-		m.checkAutoLeave(e.Subject.(*raftpb.Entry))
+		m.checkAutoLeave(e.Entry())
 	}
 }
 

@@ -8,8 +8,7 @@ import (
 	"fmt"
 	"slices"
 
-	"go.etcd.io/etcd/raft/v3/raftpb"
-
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -21,7 +20,7 @@ type Checker struct {
 	members []*member
 	found   []*view.Breach
 	// decisions has the changes of the members that a stepped program has applied or rejected.
-	decisions        map[position]decision
+	decisions        map[raftlog.Position]decision
 	hasAppliedChange bool
 }
 
@@ -110,9 +109,9 @@ func (m *member) event(s *view.Step, e *view.Event) {
 		m.started(e)
 		m.checkOwnVote()
 	case view.Took:
-		m.took(e.Subject.(*view.Ready))
+		m.took(e.Ready())
 	case view.RoleChanged:
-		if e.Subject == view.Leader {
+		if e.Became(view.Leader) {
 			m.elected(e.Term)
 		}
 	}
@@ -139,7 +138,7 @@ func (m *member) eventInReady(s *view.Step, e *view.Event) {
 	case view.Published:
 		m.published(e)
 	case view.Applied:
-		m.appliedEntry(e.Subject.(*raftpb.Entry))
+		m.appliedEntry(e.Entry())
 	case view.ConfigChanged, view.ConfigSwitched, view.ConfigRejected:
 		m.appliedChange(e)
 	case view.CommitAdvanced:

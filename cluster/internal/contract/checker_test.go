@@ -34,11 +34,11 @@ func stepOf(e view.Event) view.Step {
 	return view.Step{Events: []view.Event{e}}
 }
 
-func take(rd *view.Ready) view.Step { return stepOf(view.Event{Kind: view.Took, Subject: rd}) }
-func send(rd *view.Ready) view.Step { return stepOf(view.Event{Kind: view.Sent, Subject: rd}) }
+func take(rd *view.Ready) view.Step { return stepOf(view.Event{Kind: view.Took}.About(rd)) }
+func send(rd *view.Ready) view.Step { return stepOf(view.Event{Kind: view.Sent}.About(rd)) }
 
 func save(part *view.Ready) view.Step {
-	return stepOf(view.Event{Kind: view.SavedWAL, Subject: part, Count: int32(len(part.Entries)), Synced: true, Reason: say.New("HardState")})
+	return stepOf(view.Event{Kind: view.SavedWAL, Count: int32(len(part.Entries)), Synced: true, Reason: say.New("HardState")}.About(part))
 }
 
 func saveSnapshot() view.Step {

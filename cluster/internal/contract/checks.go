@@ -71,7 +71,7 @@ func (m *member) started(e *view.Event) {
 	}
 	m.process = process{hard: raftpb.HardState{Term: n.Term, Vote: uint64(n.Vote)}}
 	switch v := p.vote; {
-	case e.Subject == view.StartAlone, e.Subject == view.StartToJoin: // it is a new member
+	case e.StartedAs(view.StartAlone), e.StartedAs(view.StartToJoin): // it is a new member
 		m.promised = promises{}
 	case e.Index < p.index && e.KnowsLastIndex() && !n.Unknown.Has(view.FactLog):
 		m.line = p.indexLine
@@ -150,7 +150,7 @@ func (m *member) written(o rule.Obligation, had, count int, last uint64) int {
 }
 
 func (m *member) savedWAL(e *view.Event) {
-	part, hard := e.Subject.(*view.Ready), e.SavedHardState()
+	part, hard := e.Ready(), e.SavedHardState()
 	if m.recorded() {
 		m.queued = slices.DeleteFunc(m.queued, func(w work) bool { return w.rd.Number <= part.Number })
 		if m.showsSaves = true; part.Number == m.rd.Number {
@@ -161,7 +161,7 @@ func (m *member) savedWAL(e *view.Event) {
 	if m.snapshotUnsaved {
 		m.breach(rule.SaveInOrder, say.New("it wrote to the WAL before it saved %s", m.saySnapshot()))
 	}
-	if !e.Synced && (e.Count > 0 || hard && m.voteUnsaved) {
+	if !e.Synced && (e.EntryCount() > 0 || hard && m.voteUnsaved) {
 		m.breach(m.saveObligation(), say.New("it did not call fsync, although MustSync is true"))
 	}
 	if k := len(part.Entries); k > 0 {
@@ -176,9 +176,9 @@ func (m *member) savedWAL(e *view.Event) {
 }
 
 func (m *member) appendedStorage(e *view.Event) {
-	if e.Count > 0 && !m.recorded() {
+	if e.EntryCount() > 0 && !m.recorded() {
 		m.needSnapshot(view.AppendStorage)
-		m.appended = m.written(rule.AppendBeforeAdvance, m.appended, int(e.Count), e.Index)
+		m.appended = m.written(rule.AppendBeforeAdvance, m.appended, e.EntryCount(), e.Index)
 	}
 }
 
@@ -191,7 +191,7 @@ func (m *member) needSnapshot(s view.Stage) {
 
 // sent checks the messages that promise something. An inferred event proves no order.
 func (m *member) sent(e *view.Event) {
-	part := e.Subject.(*view.Ready)
+	part := e.Ready()
 	if part == m.rd {
 		m.unsent = nil
 	} else {
@@ -236,7 +236,7 @@ func (m *member) sentCommit(x *view.Message) {
 
 func (m *member) published(e *view.Event) {
 	m.needSnapshot(view.Publish)
-	first := e.Index + 1 - uint64(e.Count)
+	first := e.Index + 1 - uint64(e.EntryCount())
 	ready := m.rd.Number
 	if es := m.rd.CommittedEntries; m.recorded() && (len(es) == 0 || e.Index < es[0].Index) {
 		ready = 0 // the entry is from an earlier one
@@ -244,7 +244,7 @@ func (m *member) published(e *view.Event) {
 	switch {
 	case e.Index > m.now.Commit && m.now.Up:
 		m.breachIn(ready, rule.ApplyInOrder, say.New("it applied index %d, which is not committed", e.Index))
-	case e.Count == 0, m.recorded() && m.applied == 0:
+	case e.EntryCount() == 0, m.recorded() && m.applied == 0:
 	case first <= m.applied:
 		m.breachIn(ready, rule.ApplyInOrder, say.New("it applied index %d again", first))
 	case first > m.nextToApply(first):

@@ -1,8 +1,6 @@
 package contract
 
 import (
-	"go.etcd.io/etcd/raft/v3/raftpb"
-
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -46,9 +44,9 @@ func (m *member) eventInApplyThread(rd *view.Ready, e *view.Event) {
 	switch e.Kind {
 	case view.Published:
 		m.changes = nil
-		m.awaitChanges(rd, e.Index-uint64(e.Count)) // a kept store has the entries before these
+		m.awaitChanges(rd, e.Index-uint64(e.EntryCount())) // a kept store has the entries before these
 	case view.Applied:
-		index := e.Subject.(*raftpb.Entry).Index
+		index := e.Entry().Index
 		if index < m.lastInThread {
 			m.breachIn(rd.Number, rule.ApplyInOrder, say.New("it applied index %d before index %d", m.lastInThread, index))
 		}

@@ -104,7 +104,7 @@ func TestAllNodesOfAProgramDecideAChangeAlike(t *testing.T) {
 			n := program
 			n.ID = view.NodeID(i + 1)
 			for _, b := range c.Check(&view.Step{View: view.View{Nodes: []*view.Node{&n}}, Events: []view.Event{
-				{Kind: view.Took, Node: n.ID, Subject: withChange}, {Kind: view.RanStatement, Node: n.ID, Count: 9}, {Kind: kind, Node: n.ID, Subject: addsN4},
+				view.Event{Kind: view.Took, Node: n.ID}.About(withChange), {Kind: view.RanStatement, Node: n.ID, Count: 9}, view.Event{Kind: kind, Node: n.ID}.About(addsN4),
 			}}) {
 				got += fmt.Sprintf("%v, Ready #%d, %v: %v", b.Node, b.Ready, b.Source, b.Text)
 			}

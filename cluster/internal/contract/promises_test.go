@@ -49,7 +49,7 @@ func sending(m view.Message, rd view.Ready) *view.Ready {
 var (
 	newVote   = view.Ready{Number: 1, Hard: raftpb.HardState{Term: 2, Vote: 2}, MustSync: true}
 	withVote  = sending(view.Message{Type: raftpb.MsgVoteResp, Term: 2}, newVote)
-	isElected = stepOf(view.Event{Kind: view.RoleChanged, Subject: view.Leader, Term: 2})
+	isElected = stepOf(view.Event{Kind: view.RoleChanged, Term: 2}.About(view.Leader))
 )
 
 func TestANodeRestartsWithWhatItHasPromised(t *testing.T) {
@@ -71,7 +71,7 @@ func TestANodeRestartsWithWhatItHasPromised(t *testing.T) {
 		"an entry before that":     {"keep-promises: it acknowledged index 5, and restarted with a log that ends at 4", after(withAnswer, take(&view.Ready{Entries: entries[1:]}), restart(term2, 4))},
 		"a snapshot":               {"", after(withAnswer, take(&view.Ready{Snapshot: &view.Snapshot{Index: 5}}), restart(term2, 5))},
 		"a wipe":                   {"", after(withAnswer, stepOf(view.Event{Kind: view.Wiped}), restart(term2, 0))},
-		"a new member":             {"", after(withVote, as(view.Node{}, stepOf(view.Event{Kind: view.Started, Subject: view.StartToJoin})))},
+		"a new member":             {"", after(withVote, as(view.Node{}, stepOf(view.Event{Kind: view.Started}.About(view.StartToJoin))))},
 		"a rejection":              {"", after(sending(view.Message{Type: raftpb.MsgAppResp, Term: 2, Index: 6, Reject: true}, view.Ready{}), restart(term2, 0))},
 		"an answer of an old term": {"", after(sending(view.Message{Type: raftpb.MsgAppResp, Term: 1, Index: 6}, newVote), restart(term2, 0))},
 	})
@@ -116,6 +116,6 @@ func TestAnUnsavedCandidacyIsABreachOnlyIfItWins(t *testing.T) {
 			take(asks), send(asks), as(view.Node{Log: logUpTo(5)}, isElected)),
 		"it compacts its entry": breach("", take(asks), send(asks), as(view.Node{Log: view.NewLog(7, 2)}, isElected)),
 		"it wins a later term": breach("", take(asks), send(asks),
-			stepOf(view.Event{Kind: view.RoleChanged, Subject: view.Leader, Term: 3}), restart(view.Node{Term: 1}, 6)),
+			stepOf(view.Event{Kind: view.RoleChanged, Term: 3}.About(view.Leader)), restart(view.Node{Term: 1}, 6)),
 	})
 }

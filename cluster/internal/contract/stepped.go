@@ -5,6 +5,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -17,7 +18,7 @@ func (m *member) stepped() bool { return m.now.Kind == view.SteppedProgram }
 func (m *member) eventOfProgram(s *view.Step, e *view.Event) {
 	switch e.Kind {
 	case view.RanStatement:
-		m.line = &view.Source{File: m.rd.Code.File, Line: int(e.Count)}
+		m.line = &view.Source{File: m.rd.Code.File, Line: e.Line()}
 	case view.SavedSnapshot: // the WAL syncs this record
 		m.snapshotUnsaved, m.commitUnsynced = m.snapshotUnsaved && e.Index != m.rd.Snapshot.Index, false
 	case view.SavedWAL:
@@ -28,7 +29,7 @@ func (m *member) eventOfProgram(s *view.Step, e *view.Event) {
 		}
 	case view.Sent:
 		m.sent(e)
-		m.sentByProgram(e.Subject.(*view.Ready).Messages)
+		m.sentByProgram(e.Ready().Messages)
 	case view.ConfigChanged, view.ConfigRejected:
 		m.decidedByProgram(e)
 		m.appliedChange(e)
@@ -46,11 +47,12 @@ func (w *work) isOfReady(index uint64) bool {
 
 func (m *member) savedByProgram(e view.Event) {
 	m.commitUnsynced = !e.Synced && m.rd.Snapshot != nil
-	part := *e.Subject.(*view.Ready)
+	part := *e.Ready()
 	if k := len(part.Entries); k > 0 && !m.isOfReady(part.Entries[k-1].Index) {
 		part.Entries = nil
 	}
-	if e.Subject = &part; len(part.Entries) > 0 || e.SavedHardState() {
+	e.SetSubject(&part)
+	if len(part.Entries) > 0 || e.SavedHardState() {
 		m.savedWAL(&e)
 	}
 }
@@ -67,9 +69,6 @@ func (m *member) sentByProgram(sent []*view.Message) {
 	}
 }
 
-// position identifies an entry.
-type position struct{ term, index uint64 }
-
 // decision says what the first node has done with a committed change of the members.
 type decision struct {
 	node      view.NodeID
@@ -79,8 +78,8 @@ type decision struct {
 // decidedByProgram checks that all nodes apply a change, or that all reject it. raft lets a program reject any change
 // (Node.ApplyConfChange). But a program that has never applied one has forgotten the call.
 func (m *member) decidedByProgram(e *view.Event) {
-	c, entry := m.checker, e.Subject.(*raftpb.Entry)
-	at, own := position{entry.Term, entry.Index}, decision{m.id, e.Kind == view.ConfigChanged}
+	c, entry := m.checker, e.Entry()
+	at, own := raftlog.At(entry.Term, entry.Index), decision{m.id, e.Kind == view.ConfigChanged}
 	first, isDecided := c.decisions[at]
 	switch {
 	case isDecided && own.isApplied && !first.isApplied:
@@ -92,7 +91,7 @@ func (m *member) decidedByProgram(e *view.Event) {
 	}
 	c.hasAppliedChange = c.hasAppliedChange || own.isApplied
 	if c.decisions == nil {
-		c.decisions = map[position]decision{}
+		c.decisions = map[raftlog.Position]decision{}
 	}
 	if !isDecided {
 		c.decisions[at] = own

@@ -3,6 +3,8 @@
 // view.View.FateOf collects the evidence. This package does not follow a request: package trace does that.
 package entryfate
 
+import "raftviz/cluster/raftlog"
+
 // Fate is what has become of an entry.
 type Fate uint8
 
@@ -27,14 +29,11 @@ const (
 	DroppedEntries               // Unknown: a log has entries that its raft has dropped
 )
 
-// Position is the term and the index of an entry. The term 0 is unknown.
-type Position struct{ Term, Index uint64 }
-
 // Evidence is what one view of a cluster shows about an entry.
 type Evidence struct {
-	Entry Position
+	Entry raftlog.Position
 	// Last is the last entry whose commit no crash can undo.
-	Last Position
+	Last raftlog.Position
 	// CommittedTerm is the term of the first entry that was committed at the index, 0 if none is known.
 	CommittedTerm uint64
 	// IsCommittedOnNode is set if a node has the entry within its commit index. After a violation of safety, it can be
@@ -53,7 +52,7 @@ type Evidence struct {
 type Verdict struct {
 	Fate   Fate
 	Reason Reason
-	By     Position
+	By     raftlog.Position
 }
 
 // Of returns the verdict on an entry.
@@ -80,15 +79,15 @@ func Of(e Evidence) Verdict {
 }
 
 // conflict returns the committed entry that rules the entry out, and how. The reason is Undecided for none.
-func (e Evidence) conflict() (Reason, Position) {
+func (e Evidence) conflict() (Reason, raftlog.Position) {
 	isIndexDurable := e.Entry.Index <= e.Last.Index
 	isOtherCommitted := e.CommittedTerm != 0 && e.CommittedTerm != e.Entry.Term
 	switch {
 	case !e.RunsRaft:
 	case isIndexDurable && isOtherCommitted:
-		return Replaced, Position{e.CommittedTerm, e.Entry.Index}
+		return Replaced, raftlog.At(e.CommittedTerm, e.Entry.Index)
 	case !isIndexDurable && e.Last.Term > e.Entry.Term:
 		return Overtaken, e.Last
 	}
-	return Undecided, Position{}
+	return Undecided, raftlog.Position{}
 }

@@ -67,7 +67,7 @@ func (s State) CheckCommits() (err error) {
 // checkCommit checks the last entry that n has committed. Because of Log Matching, this covers the earlier ones.
 func (s State) checkCommit(n Node) error {
 	index := int(n.Commit)
-	quorum := len(s.members)/2 + 1
+	quorum := view.Quorum(len(s.members))
 	lacking := s.where(func(other Node) bool { return other.termAt(index) != n.termAt(index) })
 	if len(s.members)-len(lacking) < quorum {
 		return say.Errorf("a committed entry that no quorum has: %v has committed term %d at index %d, which is missing on %s; %d of the %d nodes must have it",

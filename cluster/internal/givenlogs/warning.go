@@ -72,7 +72,7 @@ func (s State) canWin(candidate Node, term uint64) bool {
 		return false
 	}
 	voters := s.where(func(voter Node) bool { return voter.isFreeToVote(candidate.ID, term) && candidate.isAsNewAs(voter) })
-	return len(voters) > len(s.members)/2
+	return len(voters) >= view.Quorum(len(s.members))
 }
 
 // isFreeToVote reports whether the node's term and vote allow a vote for a candidate in a term.

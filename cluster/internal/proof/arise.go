@@ -7,7 +7,9 @@ import (
 	"strconv"
 	"strings"
 
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/say"
+	"raftviz/cluster/view"
 )
 
 // This file decides whether a run of Raft can produce some logs. It assumes the rules of the Raft paper, fixed members, and
@@ -25,11 +27,11 @@ func (l Log) String() string {
 	return strings.Join(say.Each(l, func(term uint64) string { return strconv.FormatUint(term, 10) }), ",")
 }
 
-func (l Log) end() position {
+func (l Log) end() raftlog.Position {
 	if len(l) == 0 {
-		return position{}
+		return raftlog.Position{}
 	}
-	return position{l[len(l)-1], uint64(len(l))}
+	return raftlog.At(l[len(l)-1], uint64(len(l)))
 }
 
 // before returns the entries with a lower term.
@@ -91,11 +93,11 @@ func Arises(logs []Log) Origin {
 	return Origin{}
 }
 
-func quorumOf(logs []Log) int { return len(logs)/2 + 1 }
+func quorumOf(logs []Log) int { return view.Quorum(len(logs)) }
 
 func lastTerm(logs []Log) (term uint64) {
 	for _, l := range logs {
-		term = max(term, l.end().term)
+		term = max(term, l.end().Term)
 	}
 	return term
 }
@@ -130,7 +132,7 @@ func fork(logs []Log) *say.Text {
 func branches(logs []Log, term uint64, base Log) (found []Log) {
 	for _, l := range logs {
 		old := l.before(term)
-		if !old.end().isNewerThan(base.end()) || slices.ContainsFunc(found, old.isPrefixOf) {
+		if !old.end().IsNewerThan(base.end()) || slices.ContainsFunc(found, old.isPrefixOf) {
 			continue
 		}
 		found = append(slices.DeleteFunc(found, func(shorter Log) bool { return shorter.isPrefixOf(old) }), old)
@@ -192,7 +194,7 @@ func (u *undoing) undoTermWithoutEntries(logs []Log, term uint64) bool {
 // newest returns the node with the most entries of the last term, which can be its leader.
 func newest(logs []Log) (node int) {
 	for i, l := range logs {
-		if l.end().isNewerThan(logs[node].end()) {
+		if l.end().IsNewerThan(logs[node].end()) {
 			node = i
 		}
 	}
@@ -210,7 +212,7 @@ func undoTerm(logs []Log, leader int, term uint64) (before []Log, votes int) {
 		case l.isPrefixOf(logs[leader]):
 			l = nil
 		}
-		if !l.end().isNewerThan(own.end()) {
+		if !l.end().IsNewerThan(own.end()) {
 			votes++
 		}
 		before = append(before, l)

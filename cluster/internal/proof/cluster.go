@@ -7,6 +7,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -107,19 +108,19 @@ func (f *Future) newNode(v *view.View, n *view.Node) *node {
 }
 
 // addLog adds a log to the tree, and returns its end. It reads a few entries of each term.
-func (f *Future) addLog(l *view.Log) position {
-	end := position{l.CompactedTerm, l.Compacted}
+func (f *Future) addLog(l *view.Log) raftlog.Position {
+	end := raftlog.At(l.CompactedTerm, l.Compacted)
 	f.tree.add(end)
-	for end.index < l.Last() {
-		first := f.tree.link(end, l.Term(end.index+1))
-		more := sort.Search(int(l.Last()-first.index), func(i int) bool { return l.Term(first.index+1+uint64(i)) != first.term })
-		end = position{first.term, first.index + uint64(more)}
+	for end.Index < l.Last() {
+		first := f.tree.link(end, l.Term(end.Index+1))
+		more := sort.Search(int(l.Last()-first.Index), func(i int) bool { return l.Term(first.Index+1+uint64(i)) != first.Term })
+		end = raftlog.At(first.Term, first.Index+uint64(more))
 	}
 	return end
 }
 
 // addEntries adds entries that follow a position to the tree, and returns the last one.
-func (f *Future) addEntries(end position, entries []raftpb.Entry) position {
+func (f *Future) addEntries(end raftlog.Position, entries []raftpb.Entry) raftlog.Position {
 	for i := range entries {
 		end = f.tree.link(end, entries[i].Term)
 	}
@@ -132,7 +133,7 @@ func (f *Future) unsaved(m *node, n *view.Node) []source {
 	sources := []source{{m, m.log}}
 	if n.Ready != nil && len(n.Ready.Entries) > 0 && slices.Contains(n.StagesLeft(), view.SaveWAL) {
 		before := n.Ready.Entries[0].Index - 1 // it is on disk, so the log still has it
-		sources = append(sources, source{m, f.addEntries(position{n.Log.Term(before), before}, n.Ready.Entries)})
+		sources = append(sources, source{m, f.addEntries(raftlog.At(n.Log.Term(before), before), n.Ready.Entries)})
 	}
 	return sources
 }
@@ -141,7 +142,7 @@ func (f *Future) unsaved(m *node, n *view.Node) []source {
 func (f *Future) ledBy(leader *view.Node) (sources []source) {
 	for _, to := range f.nodes {
 		if leader.Term >= to.savedTerm {
-			sources = append(sources, source{to, position{leader.Term, endless}})
+			sources = append(sources, source{to, raftlog.At(leader.Term, endless)})
 		}
 	}
 	return sources
@@ -152,9 +153,9 @@ func (f *Future) carriedBy(m *view.Message) []source {
 	switch to := f.node(m.To); {
 	case to == nil || m.Term < to.savedTerm:
 	case m.Type == raftpb.MsgApp && len(m.Entries) > 0:
-		return []source{{to, f.addEntries(position{m.LogTerm, m.Index}, m.Entries)}}
+		return []source{{to, f.addEntries(raftlog.At(m.LogTerm, m.Index), m.Entries)}}
 	case m.Type == raftpb.MsgSnap:
-		end := position{m.Snapshot.Term, m.Snapshot.Index}
+		end := raftlog.At(m.Snapshot.Term, m.Snapshot.Index)
 		f.tree.add(end)
 		return []source{{to, end}}
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sort"
 
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/view"
 )
 
@@ -28,7 +29,7 @@ const endless = 1 << 62
 type node struct {
 	id view.NodeID
 	// log is the one that it has now. logs has all possible ones: for each last term, the range of their lengths.
-	log  position
+	log  raftlog.Position
 	logs map[uint64]span
 	// savedTerm and snapshot are on its disk. It never accepts a lower term, and never replaces its snapshot's entries.
 	savedTerm, snapshot uint64
@@ -50,14 +51,14 @@ func (n *node) hold(term uint64, lengths span) bool {
 	return !had || lengths != old
 }
 
-func (n *node) oldest() position {
+func (n *node) oldest() raftlog.Position {
 	term := slices.Min(slices.Collect(maps.Keys(n.logs)))
-	return position{term, n.logs[term].shortest}
+	return raftlog.At(term, n.logs[term].shortest)
 }
 
-func (n *node) newest() position {
+func (n *node) newest() raftlog.Position {
 	term := slices.Max(slices.Collect(maps.Keys(n.logs)))
-	return position{term, n.logs[term].longest}
+	return raftlog.At(term, n.logs[term].longest)
 }
 
 func (f *Future) node(id view.NodeID) *node {
@@ -70,22 +71,22 @@ func (f *Future) node(id view.NodeID) *node {
 // source is a log from which a node can take entries.
 type source struct {
 	to  *node
-	log position
+	log raftlog.Position
 }
 
 // receive adds each prefix of a source that one of the node's logs lacks. An append or a save can end after any entry, so the
 // node's log can also become older. It reports whether any log is new.
 func (f *Future) receive(s source) (isNew bool) {
-	kept := s.log.index
+	kept := s.log.Index
 	for term, lengths := range s.to.logs {
-		kept = min(kept, f.tree.shared(position{term, lengths.shortest}, s.log))
+		kept = min(kept, f.tree.shared(raftlog.At(term, lengths.shortest), s.log))
 	}
 	from := max(kept, s.to.snapshot) + 1
 	for end := range f.tree.path(s.log) {
-		if end.index < from {
+		if end.Index < from {
 			break
 		}
-		isNew = s.to.hold(end.term, span{max(from, f.tree[end.term].first), end.index}) || isNew
+		isNew = s.to.hold(end.Term, span{max(from, f.tree[end.Term].first), end.Index}) || isNew
 	}
 	return isNew
 }
@@ -101,9 +102,9 @@ func (f *Future) receiveAll(sources []source) {
 }
 
 // refusers returns the voters that never vote for a candidate with a log.
-func (f *Future) refusers(candidate *node, log position) (all []*node) {
+func (f *Future) refusers(candidate *node, log raftlog.Position) (all []*node) {
 	for _, voter := range f.nodes {
-		if f.config.IsVoter(voter.id) && voter.oldest().isNewerThan(log) && !slices.Contains(candidate.votes, voter.id) {
+		if f.config.IsVoter(voter.id) && voter.oldest().IsNewerThan(log) && !slices.Contains(candidate.votes, voter.id) {
 			all = append(all, voter)
 		}
 	}
@@ -111,7 +112,7 @@ func (f *Future) refusers(candidate *node, log position) (all []*node) {
 }
 
 // canWin reports whether a node can be elected with a log. A joint configuration needs both majorities.
-func (f *Future) canWin(candidate *node, log position) bool {
+func (f *Future) canWin(candidate *node, log raftlog.Position) bool {
 	refusers := f.refusers(candidate, log)
 	grants := func(id view.NodeID) bool { return !slices.Contains(refusers, f.node(id)) }
 	return f.config.IsVoter(candidate.id) && f.config.Majority(grants)
@@ -121,7 +122,7 @@ func (f *Future) canWin(candidate *node, log position) bool {
 // exist now. Changes of the members add nothing: a change takes effect only when it is committed, and each later winner
 // then continues the log that has it.
 func (f *Future) afterElections(sources []source) {
-	led := map[position]bool{}
+	led := map[raftlog.Position]bool{}
 	for isNew := true; isNew; {
 		isNew, f.growths = false, nil
 		for _, n := range f.nodes {
@@ -130,10 +131,10 @@ func (f *Future) afterElections(sources []source) {
 				if !wins {
 					continue
 				}
-				f.growths = append(f.growths, growth{shortest.index + 1, max(n.firstTerm, term+1)})
+				f.growths = append(f.growths, growth{shortest.Index + 1, max(n.firstTerm, term+1)})
 				for _, to := range f.nodes {
 					// A log with new entries shares as little with a later source as the log to which they were appended.
-					isNew = to.hold(term, span{shortest.index, shortest.index}) || isNew
+					isNew = to.hold(term, span{shortest.Index, shortest.Index}) || isNew
 					if !led[longest] {
 						sources, isNew = append(sources, source{to, longest}), true
 					}
@@ -146,16 +147,16 @@ func (f *Future) afterElections(sources []source) {
 }
 
 // winningLogs returns the shortest and the longest log with a last term with which a node can be elected.
-func (f *Future) winningLogs(n *node, term uint64) (shortest, longest position, wins bool) {
+func (f *Future) winningLogs(n *node, term uint64) (shortest, longest raftlog.Position, wins bool) {
 	lengths := n.logs[term]
-	longest = position{term, lengths.longest}
+	longest = raftlog.At(term, lengths.longest)
 	if !f.canWin(n, longest) {
 		return shortest, longest, false
 	}
 	tooShort := sort.Search(int(lengths.longest-lengths.shortest), func(i int) bool {
-		return f.canWin(n, position{term, lengths.shortest + uint64(i)})
+		return f.canWin(n, raftlog.At(term, lengths.shortest+uint64(i)))
 	})
-	return position{term, lengths.shortest + uint64(tooShort)}, longest, true
+	return raftlog.At(term, lengths.shortest+uint64(tooShort)), longest, true
 }
 
 // fate has the terms that an entry can have.
@@ -168,7 +169,7 @@ type fate struct {
 // fateOf returns the terms that a node can have at an index.
 func (f *Future) fateOf(n *node, index uint64) (e fate) {
 	for last, lengths := range n.logs {
-		if term := f.tree.termAt(position{last, lengths.longest}, index); term != 0 {
+		if term := f.tree.termAt(raftlog.At(last, lengths.longest), index); term != 0 {
 			e.terms = append(e.terms, term)
 		}
 	}
@@ -189,11 +190,11 @@ func (e fate) isSettled() bool { return len(e.terms) == 1 && e.newFrom == 0 }
 func FutureOf(logs []Log) *Future {
 	f := &Future{tree: tree{}, config: &view.Config{}}
 	for i, l := range logs {
-		var end position
+		var end raftlog.Position
 		for _, term := range l {
 			end = f.tree.link(end, term)
 		}
-		n := &node{id: view.NodeID(i + 1), log: end, logs: map[uint64]span{end.term: {end.index, end.index}}}
+		n := &node{id: view.NodeID(i + 1), log: end, logs: map[uint64]span{end.Term: {end.Index, end.Index}}}
 		f.nodes, f.config.Voters = append(f.nodes, n), append(f.config.Voters, n.id)
 	}
 	f.afterElections(nil)

@@ -21,7 +21,7 @@ func (t Term) Appended() (first, last int) { return len(t.Log.before(t.Number)) 
 func termBetween(number uint64, leader int, before, after []Log) Term {
 	t := Term{Number: number, Leader: leader, Log: after[leader], Copies: make([]int, len(after))}
 	for i, l := range before {
-		if !l.end().isNewerThan(before[leader].end()) {
+		if !l.end().IsNewerThan(before[leader].end()) {
 			t.Voters = append(t.Voters, i)
 		}
 		if i != leader && len(l) != len(after[i]) {

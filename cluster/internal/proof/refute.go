@@ -6,6 +6,7 @@ import (
 	"github.com/expr-lang/expr/ast"
 	"github.com/expr-lang/expr/parser"
 
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/say"
 	"raftviz/cluster/setting"
 	"raftviz/cluster/view"
@@ -77,7 +78,7 @@ func (f *Future) whyNotElected(candidate *node) *say.Text {
 	refusers := f.refusers(candidate, newest)
 	ids := say.Each(refusers, func(n *node) view.NodeID { return n.id })
 	ends := say.Each(refusers, (*node).oldest)
-	if slices.MinFunc(ends, position.compare) == slices.MaxFunc(ends, position.compare) {
+	if slices.MinFunc(ends, raftlog.Position.Compare) == slices.MaxFunc(ends, raftlog.Position.Compare) {
 		ends = ends[:1]
 	}
 	canChange := newest != candidate.log || slices.ContainsFunc(refusers, func(n *node) bool { return n.oldest() != n.log })
@@ -142,7 +143,7 @@ func (e fate) values() (vs values) {
 func (e fate) say(index uint64) *say.Text {
 	switch {
 	case e.isSettled():
-		return say.New("each log that can win an election has the entry %v, and nothing can bring another one.", position{e.terms[0], index})
+		return say.New("each log that can win an election has the entry %v, and nothing can bring another one.", raftlog.At(e.terms[0], index))
 	case len(e.terms) == 0 && e.newFrom == 0:
 		return say.New("entry %d is compacted, and nothing can bring it back.", index)
 	case len(e.terms) == 0:

@@ -48,8 +48,8 @@ func answerIn(events []view.Event, asked *view.Request, step int) view.Answer {
 	isNew := asked.Step == step
 	for i := range events {
 		e := &events[i]
-		about, isAboutRequest := e.Subject.(*view.Request)
-		isAboutAsked := isAboutRequest && about.ID == asked.ID
+		about := e.Request()
+		isAboutAsked := about != nil && about.ID == asked.ID
 		switch {
 		case e.Kind == view.Refused && isNew, e.Kind == view.Abandoned && isAboutAsked:
 			return view.Answer{Status: statusUnavailable, Body: e.Reason.String()}

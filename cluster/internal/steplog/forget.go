@@ -80,7 +80,7 @@ func (l *largeSteps) size(s *view.Step) (size int) {
 	size = copiedBytes(l.messages, s.Messages) + copiedBytes(l.requests, s.Requests)
 	l.messages, l.requests = s.Messages, s.Requests
 	for i := range s.Events {
-		if m, ok := s.Events[i].Subject.(*view.Message); ok && m.Snapshot != nil {
+		if m := s.Events[i].Message(); m != nil && m.Snapshot != nil {
 			size += len(m.Snapshot.Data)
 		}
 	}
@@ -95,16 +95,19 @@ func (l *largeSteps) size(s *view.Step) (size int) {
 func clientBytes(events []view.Event) int {
 	data, overhead := 0, 0
 	for i := range events {
-		switch e := &events[i]; subject := e.Subject.(type) {
-		case *view.Request:
-			data, overhead = data+pending.Size(subject), overhead+eventBytes
-		case *raftpb.Entry: // the store has its own copy of the value
-			data, overhead = data+len(subject.Data), overhead+EntryBytes
-		case *view.Message:
-			data += entriesBytes(subject.Entries)
-		case *view.Ready:
+		e := &events[i]
+		if request := e.Request(); request != nil {
+			data, overhead = data+pending.Size(request), overhead+eventBytes
+		}
+		if entry := e.Entry(); entry != nil { // the store has its own copy of the value
+			data, overhead = data+len(entry.Data), overhead+EntryBytes
+		}
+		if m := e.Message(); m != nil {
+			data += entriesBytes(m.Entries)
+		}
+		if rd := e.Ready(); rd != nil {
 			if e.Kind == view.Took {
-				data += readyBytes(subject)
+				data += readyBytes(rd)
 			}
 		}
 	}

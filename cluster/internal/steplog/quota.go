@@ -9,8 +9,8 @@ const entryBytes = 96
 // share their memory, so no measurement of the heap notices them. But a checksum or JSON reads each copy.
 func duplicatedBytes(s *view.Step) (bytes int) {
 	for _, e := range s.Events {
-		m, ok := e.Subject.(*view.Message)
-		if !ok || e.Kind != view.Duplicated {
+		m := e.Message()
+		if m == nil || e.Kind != view.Duplicated {
 			continue
 		}
 		if m.Snapshot != nil {

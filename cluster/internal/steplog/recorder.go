@@ -89,7 +89,7 @@ func (r *Recorder) Changed() []*view.Node { return r.changed }
 // Violate adds violations to the current step.
 func (r *Recorder) Violate(found []*view.Violation) {
 	for _, v := range found {
-		r.Emit(view.Event{Kind: view.Violated, Node: v.Nodes[0], Term: v.Term, Index: v.Index, Subject: v})
+		r.Emit(view.Event{Kind: view.Violated, Node: v.Nodes[0], Term: v.Term, Index: v.Index}.About(v))
 	}
 	if len(found) > 0 {
 		r.violations = append(slices.Clip(r.violations), found...)

@@ -119,15 +119,15 @@ func TestTheAnswerIsThatToTheLastRequest(t *testing.T) {
 		step  int
 		want  view.Answer
 	}{
-		"acknowledged":          {put, view.Event{Kind: view.Acknowledged, Subject: put}, 5, view.Answer{Status: 204}},
-		"another request":       {put, view.Event{Kind: view.Acknowledged, Subject: older}, 5, view.Answer{}},
-		"abandoned":             {put, view.Event{Kind: view.Abandoned, Subject: put, Reason: why}, 5, view.Answer{Status: 503, Body: "no leader"}},
-		"another abandoned":     {put, view.Event{Kind: view.Abandoned, Subject: older, Reason: why}, 5, view.Answer{}},
+		"acknowledged":          {put, view.Event{Kind: view.Acknowledged}.About(put), 5, view.Answer{Status: 204}},
+		"another request":       {put, view.Event{Kind: view.Acknowledged}.About(older), 5, view.Answer{}},
+		"abandoned":             {put, view.Event{Kind: view.Abandoned, Reason: why}.About(put), 5, view.Answer{Status: 503, Body: "no leader"}},
+		"another abandoned":     {put, view.Event{Kind: view.Abandoned, Reason: why}.About(older), 5, view.Answer{}},
 		"refused":               {put, view.Event{Kind: view.Refused, Reason: why}, 1, view.Answer{Status: 503, Body: "no leader"}},
 		"a later refusal":       {put, view.Event{Kind: view.Refused, Reason: why}, 5, view.Answer{}},
 		"a put without waiting": {&view.Request{Kind: view.PutRequest, NoWait: true}, view.Event{Kind: view.Proposed}, 0, view.Answer{Status: 204}},
-		"a value":               {missing, view.Event{Kind: view.Got, Subject: found}, 0, view.Answer{Status: 200, Body: "1"}},
-		"no value":              {missing, view.Event{Kind: view.Got, Subject: missing}, 0, view.Answer{Status: 404}},
+		"a value":               {missing, view.Event{Kind: view.Got}.About(found), 0, view.Answer{Status: 200, Body: "1"}},
+		"no value":              {missing, view.Event{Kind: view.Got}.About(missing), 0, view.Answer{Status: 404}},
 	} {
 		if got := answerIn([]view.Event{tt.event}, tt.asked, tt.step); got != tt.want {
 			t.Errorf("%s: the answer is %+v, want %+v", name, got, tt.want)
@@ -141,8 +141,8 @@ func TestAGetIsStaleIfItsNodeLacksAnAcknowledgedPut(t *testing.T) {
 		r, n := new(New(nil, &view.Timing{})), follower(1)
 		n.Applied = applied
 		r.Change(n)
-		record(t, r, view.Event{Kind: view.Acknowledged, Index: 5, Subject: &view.Request{Kind: view.PutRequest, Key: "x", Value: "1"}})
-		s := record(t, r, view.Event{Kind: view.Got, Node: 1, Subject: &view.Request{Kind: view.GetRequest, Key: "x", Step: 1}})
+		record(t, r, view.Event{Kind: view.Acknowledged, Index: 5}.About(&view.Request{Kind: view.PutRequest, Key: "x", Value: "1"}))
+		s := record(t, r, view.Event{Kind: view.Got, Node: 1}.About(&view.Request{Kind: view.GetRequest, Key: "x", Step: 1}))
 		if s.Timing.StaleGet != wantStep {
 			t.Errorf("with the applied index %d, StaleGet is %d, want %d", applied, s.Timing.StaleGet, wantStep)
 		}
@@ -153,8 +153,8 @@ func TestLargeStepsAreForgottenEarlier(t *testing.T) {
 	t.Parallel()
 	const steps, mib = 40, 1 << 20
 	data := make([]byte, mib)
-	snapshot := view.Event{Kind: view.Delivered, Subject: &view.Message{Snapshot: &view.Snapshot{Data: data}}}
-	put := view.Event{Kind: view.Proposed, Subject: &view.Request{Value: string(data)}}
+	snapshot := view.Event{Kind: view.Delivered}.About(&view.Message{Snapshot: &view.Snapshot{Data: data}})
+	put := view.Event{Kind: view.Proposed}.About(&view.Request{Value: string(data)})
 	for name, tt := range map[string]struct {
 		keep        func(*Recorder, int)
 		event       view.Event

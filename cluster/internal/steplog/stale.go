@@ -25,14 +25,14 @@ func (r *Recorder) noteAnswers(v *view.View) {
 		switch e := &r.Events[i]; {
 		case e.Kind == view.Acknowledged:
 			r.noteAcknowledged(e)
-		case e.Kind == view.Got && r.isStale(e.Subject.(*view.Request), v.Node(e.Node)):
+		case e.Kind == view.Got && r.isStale(e.Request(), v.Node(e.Node)):
 			r.ChangeTiming().StaleGet = r.steps
 		}
 	}
 }
 
 func (r *Recorder) noteAcknowledged(e *view.Event) {
-	put := e.Subject.(*view.Request)
+	put := e.Request()
 	if put.Kind != view.PutRequest || e.Index <= r.newestPuts[put.Key].Index {
 		return
 	}

@@ -38,7 +38,7 @@ func stageless(s *view.Step) *view.StagelessReady {
 	if s.Kind != view.KindTake || len(s.Events) == 0 {
 		return nil
 	}
-	if rd, ok := s.Events[0].Subject.(*view.Ready); ok && len(rd.Plan) == 0 && !rd.Foreign {
+	if rd := s.Events[0].Ready(); rd != nil && len(rd.Plan) == 0 && !rd.Foreign {
 		return &view.StagelessReady{Node: s.Node, Ready: rd}
 	}
 	return nil

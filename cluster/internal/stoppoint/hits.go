@@ -55,7 +55,7 @@ func findEvent(s *view.Step, n *view.Node, kind view.EventKind) *view.Event {
 // takenReady returns the Ready that a node takes in a step, nil for none.
 func takenReady(s *view.Step, n *view.Node) *view.Ready {
 	if e := findEvent(s, n, view.Took); e != nil {
-		return e.Subject.(*view.Ready)
+		return e.Ready()
 	}
 	return nil
 }

@@ -84,9 +84,9 @@ func (c call) String() string { return c.event.String() }
 
 func (c call) hits(s *view.Step, n *view.Node) []Hit {
 	for _, e := range s.Events {
-		request, _ := e.Subject.(*view.Request)
+		request := e.Request()
 		isRead := request != nil && request.Kind == view.ReadRequest
-		if e.Kind == c.event && e.Node == n.ID && isRead == c.isRead && e.Subject != view.StallTimer {
+		if e.Kind == c.event && e.Node == n.ID && isRead == c.isRead && !e.IsTickOf(view.StallTimer) {
 			return []Hit{{Text: say.New("%s", e)}}
 		}
 	}

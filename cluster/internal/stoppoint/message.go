@@ -78,9 +78,9 @@ func findSent(s *view.Step, n *view.Node, t messageTarget) []Hit {
 func sentIn(e *view.Event) []*view.Message {
 	switch e.Kind {
 	case view.Sent:
-		return e.Subject.(*view.Ready).Messages
+		return e.Ready().Messages
 	case view.SentByHand:
-		return []*view.Message{e.Subject.(*view.Message)}
+		return []*view.Message{e.Message()}
 	}
 	return nil
 }
@@ -89,7 +89,7 @@ func sentIn(e *view.Event) []*view.Message {
 // the run at its sender, unless the steps may lack that.
 func (p *Point) findArrivals(s *view.Step, t messageTarget) (hits []Hit) {
 	for _, e := range s.Events {
-		m, _ := e.Subject.(*view.Message)
+		m := e.Message()
 		if e.Kind != view.Delivered || !t.matches(m) {
 			continue
 		}

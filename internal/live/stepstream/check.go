@@ -58,8 +58,8 @@ func check(v any) (err error) {
 		err = checkNode(v)
 	case []view.Event:
 		for i := range v {
-			if e := &v[i]; !e.Complete() || e.Subject != nil && e.Kind.Subject() == view.NoSubject {
-				return fmt.Errorf("event %v has a subject of the wrong type, %T", e.Kind, e.Subject)
+			if e := &v[i]; !e.Complete() {
+				return fmt.Errorf("event %v has a subject of the wrong type, %T", e.Kind, e.SubjectField().Interface())
 			}
 		}
 	case []view.InFlight:
@@ -174,7 +174,7 @@ func checkStep(was, s *view.Step) error {
 		if s.View.Node(e.Node) == nil && (e.Node != 0 || !ofCluster(e.Kind)) {
 			return fmt.Errorf("event %v is about %v, which is not in the step", e.Kind, e.Node)
 		}
-		if entry, ok := e.Subject.(*raftpb.Entry); ok && e.Kind != view.Overwrote && entry.Index > maxIndex[e.Node] {
+		if entry := e.Entry(); entry != nil && e.Kind != view.Overwrote && entry.Index > maxIndex[e.Node] {
 			return fmt.Errorf("%v cannot have applied index %d", e.Node, entry.Index)
 		}
 	}

@@ -216,7 +216,7 @@ func (e *Encoder) store(now *kv.State) int {
 		v.Base = e.numbers[identity{e.was.KV, -1}]
 		for _, event := range e.step.Events {
 			if event.Kind == view.Applied && event.Node == e.now.ID {
-				v.Applied = append(v.Applied, e.number(reflect.ValueOf(event.Subject)))
+				v.Applied = append(v.Applied, e.number(reflect.ValueOf(event.Entry())))
 			}
 		}
 		if len(v.Applied) > 0 {

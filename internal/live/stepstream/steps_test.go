@@ -158,7 +158,7 @@ func difference(got, want reflect.Value, path string) string {
 		return difference(got.Elem(), want.Elem(), path)
 	case reflect.Struct:
 		for i := range want.NumField() {
-			if d := difference(got.Field(i), want.Field(i), path+"."+want.Type().Field(i).Name); d != "" {
+			if d := difference(field(got, i), field(want, i), path+"."+want.Type().Field(i).Name); d != "" {
 				return d
 			}
 		}
@@ -229,7 +229,8 @@ func TestEveryFieldIsEncoded(t *testing.T) {
 		fill(reflect.ValueOf(v).Elem())
 	}
 	s.Nodes = []*view.Node{n}
-	e[0].Kind, e[1].Kind, e[1].Subject = view.Noted, view.Delivered, m
+	e[0].Kind, e[1].Kind = view.Noted, view.Delivered
+	e[1].SetSubject(m)
 	var out bytes.Buffer
 	if err := NewEncoder(&out).Encode(s); err != nil {
 		t.Fatal(err)

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"hash/crc32"
 	"reflect"
+	"strings"
 
 	"github.com/fxamacker/cbor/v2"
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -82,7 +83,7 @@ const (
 	firstForm
 )
 
-// subjects has the types that an interface in a step can hold, such as view.Event.Subject. For a
+// subjects has the types that an interface in a step can hold, such as the subject of an event. For a
 // type that is no pointer, it has a pointer to this type.
 var subjects = []reflect.Type{
 	reflect.TypeFor[*view.Message](), reflect.TypeFor[*view.Ready](), reflect.TypeFor[*view.Request](),
@@ -131,7 +132,7 @@ func wireType(t reflect.Type) reflect.Type {
 		fields := make([]reflect.StructField, t.NumField())
 		for i := range fields {
 			tag := fmt.Sprintf(`cbor:"%d,keyasint,omitzero"`, i)
-			fields[i] = reflect.StructField{Name: t.Field(i).Name, Type: wireType(t.Field(i).Type), Tag: reflect.StructTag(tag)}
+			fields[i] = reflect.StructField{Name: exportedName(t.Field(i)), Type: wireType(t.Field(i).Type), Tag: reflect.StructTag(tag)}
 		}
 		return reflect.StructOf(fields)
 	case t.Kind() == reflect.Interface:
@@ -144,6 +145,20 @@ func wireType(t reflect.Type) reflect.Type {
 		return reflect.TypeFor[int]()
 	}
 	return t
+}
+
+// subjectIndex is the index of the subject in view.Event, which is the only private field that a stream contains.
+var subjectIndex = reflect.TypeFor[view.Event]().NumField() - 1
+
+// exportedName returns the name of a field with a capital first letter.
+func exportedName(f reflect.StructField) string { return strings.ToUpper(f.Name[:1]) + f.Name[1:] }
+
+// field is v.Field(i), but can also read and set the subject of an event.
+func field(v reflect.Value, i int) reflect.Value {
+	if i == subjectIndex && v.Type() == reflect.TypeFor[view.Event]() {
+		return v.Addr().Interface().(*view.Event).SubjectField()
+	}
+	return v.Field(i)
 }
 
 // points reports whether t is written as the number of a value. This is so for pointers,
@@ -164,7 +179,7 @@ func convert(to, from reflect.Value, link func(to, from reflect.Value)) {
 	case from.IsZero():
 	case from.Kind() == reflect.Struct:
 		for i := range from.NumField() {
-			convert(to.Field(i), from.Field(i), link)
+			convert(field(to, i), field(from, i), link)
 		}
 	case to.Type() == from.Type():
 		to.Set(from)

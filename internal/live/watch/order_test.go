@@ -121,12 +121,12 @@ func (c *manual) checkMatched(from int) (early int) {
 		for _, e := range events {
 			switch e.Kind {
 			case view.Sent:
-				for _, m := range e.Subject.(*view.Ready).Messages {
+				for _, m := range e.Ready().Messages {
 					sent[m.ID] = append(sent[m.ID], m.String())
 					early += len(ended[m.ID])
 				}
 			case view.Delivered, view.Lost:
-				m := e.Subject.(*view.Message)
+				m := e.Message()
 				ended[m.ID] = append(ended[m.ID], m.String())
 			}
 		}

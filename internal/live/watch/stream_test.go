@@ -299,11 +299,11 @@ func recordStep(record *history.History, check *safety.Checker, s *realtime.Remo
 		}
 	}
 	for _, e := range f.Events {
-		switch subject := e.Subject.(type) {
-		case *view.Message:
-			setID(subject)
-		case *view.Ready:
-			for _, m := range subject.Messages {
+		if m := e.Message(); m != nil {
+			setID(m)
+		}
+		if rd := e.Ready(); rd != nil {
+			for _, m := range rd.Messages {
 				setID(m)
 			}
 		}

@@ -94,7 +94,7 @@ func neverStarted(h *history) (all []Incident) {
 		return nil // the names are not known
 	}
 	voters := len(d.Config.Voters)
-	quorum := voters/2 + 1
+	quorum := view.Quorum(voters)
 	var never []view.NodeID
 	for _, id := range d.Config.Voters {
 		if m := h.Member(id); d.Names[id] == "" && m.Data == nil && !m.HasLog {
@@ -286,7 +286,7 @@ func election(e *evidence.Evidence, config *view.Config) []*say.Text {
 		}
 	}
 	voters := len(config.Voters)
-	size := say.New("the cluster has %d voters, and a leader needs the votes of %d", voters, voters/2+1)
+	size := say.New("the cluster has %d voters, and a leader needs the votes of %d", voters, view.Quorum(voters))
 	if config.Joint() {
 		size = say.New("the configuration is joint: a leader needs a majority of %s, and a majority of %s", say.Join(config.Voters, ", "), say.Join(config.Outgoing, ", "))
 	}

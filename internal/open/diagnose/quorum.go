@@ -210,7 +210,7 @@ func (h *history) endBlockade(in *Incident, cluster *say.Text, latest *blockade)
 func (h *history) explainBlockade(in *Incident, what *say.Text, b *blockade, outsiders map[view.NodeID]outsider) {
 	if b.tooFew {
 		voters := len(b.config.Voters)
-		in.Headline = in.hedged(say.New("%s: only %d of %d voters ran, and %d are needed", what, voters-len(in.involved), voters, voters/2+1))
+		in.Headline = in.hedged(say.New("%s: only %d of %d voters ran, and %d are needed", what, voters-len(in.involved), voters, view.Quorum(voters)))
 		return
 	}
 	if voters := h.blameOutsiders(in, b.config, outsiders); voters != nil {

@@ -20,7 +20,7 @@ func TestAConditionSeesEachRecordedReady(t *testing.T) {
 					continue
 				}
 				taken++
-				rd := e.Subject.(*view.Ready)
+				rd := e.Ready()
 				x, _ := condition.CompileExpression(fmt.Sprintf("let r = ready(%d); [r.number, len(r.entries), len(r.messages), r.hardState.commit]", s.Number(e.Node)))
 				want := fmt.Sprintf("[%d, %d, %d, %d]", rd.Number, len(rd.Entries), len(rd.Messages), rd.Hard.Commit)
 				if got, err := x.Value(&s.View); got != want {

@@ -73,7 +73,7 @@ func (p *player) start(m *member, r *Record) {
 		m.killed = true
 		p.emit(view.StoppedEvent(n.ID, view.StoppedByFailure, say.New("the program ended without stopping the node")))
 	}
-	e := view.Event{Kind: view.Started, Node: n.ID, Subject: view.StartRecorded}
+	e := view.Event{Kind: view.Started, Node: n.ID}.About(view.StartRecorded)
 	last, exact := m.lastIndex()
 	if again {
 		n.Log = n.Log.UpTo(max(min(n.Saved(), n.Log.Last()), n.Log.Compacted))
@@ -86,7 +86,7 @@ func (p *player) start(m *member, r *Record) {
 	n.Log = m.withStored(n.Log, last)
 	e.SetLastIndex(last, exact)
 	if exact && last == 0 {
-		e.Subject = view.StartWiped
+		e.SetSubject(view.StartWiped)
 	}
 	if again && r.Kind == Started {
 		if m.restarts++; !exact {

@@ -53,21 +53,21 @@ func TestThreeFilesAreOneCluster(t *testing.T) {
 		for _, e := range s.Events {
 			switch e.Kind {
 			case view.Sent:
-				for _, m := range e.Subject.(*view.Ready).Messages {
+				for _, m := range e.Ready().Messages {
 					sent[m.ID] = true
 				}
 			case view.Delivered:
-				if !sent[e.Subject.(*view.Message).ID] {
+				if !sent[e.Message().ID] {
 					t.Errorf("step %d: %v, but nobody has sent it", i, e.String())
 				}
 			case view.RoleChanged:
-				if e.Subject == view.Leader {
+				if e.Became(view.Leader) {
 					leaders = append(leaders, e.Node)
 				}
 			case view.ConfigChanged:
 				changed++
 			case view.Started:
-				if e.Subject == view.StartRecorded {
+				if e.StartedAs(view.StartRecorded) {
 					restarts++
 				}
 			case view.Lost:
@@ -226,7 +226,7 @@ func TestWhyElection(t *testing.T) {
 	var causes []string
 	for i := range r.Len() {
 		for _, e := range r.Step(i).Events {
-			if e.Kind == view.RoleChanged && e.Subject == view.Leader {
+			if e.Became(view.Leader) {
 				causes = append(causes, say.English(why.Election(r.Kept(), i, r.Settings())))
 			}
 		}

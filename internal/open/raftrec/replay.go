@@ -180,7 +180,7 @@ func (p *player) takeReady(m *member, r *Ready) {
 	m.readies++
 	rd.Number, rd.Foreign, rd.Async, rd.Messages = m.readies, true, m.async, nil
 	n.Ready = rd
-	p.emit(view.Event{Kind: view.Took, Node: n.ID, Index: uint64(rd.Number), Subject: rd})
+	p.emit(view.Event{Kind: view.Took, Node: n.ID, Index: uint64(rd.Number)}.About(rd))
 
 	if s := rd.Snapshot; s != nil {
 		n.Log = view.NewLog(s.Index, s.Term)
@@ -225,7 +225,7 @@ func (p *player) changeState(n *view.Node, rd *view.Ready) {
 		n.Unknown &^= view.FactRole
 	}
 	if n.Role != was.Role {
-		p.emit(view.Event{Kind: view.RoleChanged, Node: n.ID, Term: n.Term, Subject: n.Role})
+		p.emit(view.Event{Kind: view.RoleChanged, Node: n.ID, Term: n.Term}.About(n.Role))
 	} else if n.Term != was.Term {
 		p.emit(view.Event{Kind: view.TermChanged, Node: n.ID, Term: n.Term})
 	}
@@ -303,6 +303,6 @@ func (p *player) receive(m *member, message *Message) (view.Kind, *view.Message)
 	case message.ID == 0:
 		p.setID(message) // the sender has no recording
 	}
-	p.emit(view.Event{Kind: view.Delivered, Node: n.ID, Subject: &message.Message})
+	p.emit(view.Event{Kind: view.Delivered, Node: n.ID}.About(&message.Message))
 	return view.KindDeliver, &message.Message
 }

@@ -92,14 +92,15 @@ func (p *player) send(m *member, r *Record, messages []*Message, reported bool) 
 				untracked = append(untracked, &x.Message)
 			}
 		}
-		if e := (view.Event{Kind: view.Sent, Node: m.now.ID, Count: int32(len(part.Messages)), Subject: part}); e.Count > 0 {
+		if len(part.Messages) > 0 {
+			e := view.Event{Kind: view.Sent, Node: m.now.ID, Count: int32(len(part.Messages))}.About(part)
 			if !reported {
 				e.Reason = say.New("inferred from the arrival; the time is unknown")
 			}
 			p.emit(e)
 		}
 		for _, x := range lost {
-			p.emit(view.Event{Kind: view.Lost, Node: m.now.ID, Peer: x.To, Subject: x, Reason: say.New("%v never received it", x.To)})
+			p.emit(view.Event{Kind: view.Lost, Node: m.now.ID, Peer: x.To, Reason: say.New("%v never received it", x.To)}.About(x))
 		}
 		p.addStage(m, r, view.Send)
 		for _, x := range untracked {

@@ -7,6 +7,7 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -22,18 +23,15 @@ func (p *player) addStage(m *member, r *Record, s view.Stage) {
 	p.addStep(m, r, view.Step{Kind: view.KindStage, Stage: s})
 }
 
-// position is the place of an entry in the log.
-type position struct{ term, index uint64 }
-
 // last returns the position of the last entry that the Ready asks to save, or of its snapshot.
-func (rd *Ready) last() position {
+func (rd *Ready) last() raftlog.Position {
 	if n := len(rd.Entries); n > 0 {
-		return position{rd.Entries[n-1].Term, rd.Entries[n-1].Index}
+		return raftlog.At(rd.Entries[n-1].Term, rd.Entries[n-1].Index)
 	}
 	if s := rd.Snapshot; s != nil {
-		return position{s.Term, s.Index}
+		return raftlog.At(s.Term, s.Index)
 	}
-	return position{}
+	return raftlog.Position{}
 }
 
 // hasData reports whether an entry is for the state machine. A program need not report other entries.
@@ -42,7 +40,7 @@ func hasData(e raftpb.Entry) bool { return e.Type == raftpb.EntryNormal && len(e
 // await notes what the program has to do for a new Ready.
 func (p *player) await(m *member, r *Record) {
 	rd := r.Ready
-	rd.took, rd.appending, rd.applying = r.Time, rd.last().index > 0, rd.LastCommitted > 0
+	rd.took, rd.appending, rd.applying = r.Time, rd.last().Index > 0, rd.LastCommitted > 0
 	m.taken++
 	if m.has[didSave] && (rd.appending || !raft.IsEmptyHardState(rd.Hard)) {
 		m.unsaved = append(m.unsaved, rd)
@@ -95,8 +93,8 @@ func (p *player) finish(m *member, r *Record, rd *Ready) {
 
 // markSaved moves the end of the saved log, unless raft has replaced the Ready's entries meanwhile.
 func (m *member) markSaved(rd *Ready) {
-	if n, last := &m.now, rd.last(); last.index > 0 && n.Log.Term(last.index) == last.term {
-		disk := &view.Disk{Last: last.index, Snapshot: n.Disk.Snapshot}
+	if n, last := &m.now, rd.last(); last.Index > 0 && n.Log.Term(last.Index) == last.Term {
+		disk := &view.Disk{Last: last.Index, Snapshot: n.Disk.Snapshot}
 		if rd.Snapshot != nil {
 			disk.Snapshot = rd.Snapshot.Index
 		}
@@ -109,7 +107,7 @@ func (p *player) storageAnswered(m *member, r *Record) {
 	x, appended := r.Message, r.Type == msgStorageAppendResp
 	i := slices.IndexFunc(m.open, func(rd *Ready) bool {
 		if appended {
-			return rd.appending && (rd.last() == position{x.LogTerm, x.Index} || x.Index == 0 && len(rd.Entries) == 0)
+			return rd.appending && (rd.last() == raftlog.At(x.LogTerm, x.Index) || x.Index == 0 && len(rd.Entries) == 0)
 		}
 		return rd.applying && len(x.Runs) > 0 && rd.FirstCommitted == x.Runs[0].Index
 	})
@@ -120,7 +118,7 @@ func (p *player) storageAnswered(m *member, r *Record) {
 			if rd.appending, stage = false, view.SaveWAL; !m.has[didSave] {
 				m.markSaved(rd)
 			}
-			e.Reason = say.New("the append thread has saved up to index %d (MsgStorageAppendResp)", rd.last().index)
+			e.Reason = say.New("the append thread has saved up to index %d (MsgStorageAppendResp)", rd.last().Index)
 		case !appended && rd.applying:
 			rd.applying = false
 			e.Reason = say.New("the apply thread has applied up to index %d (MsgStorageApplyResp)", rd.LastCommitted)
@@ -148,7 +146,7 @@ func (p *player) saved(m *member, r *Record) {
 	m.unsaved = m.unsaved[i+1:]
 	m.markSaved(rd)
 	m.saves = true
-	e := view.Event{Kind: view.SavedWAL, Node: m.now.ID, Subject: &rd.Ready, Count: int32(len(rd.Entries))}
+	e := view.Event{Kind: view.SavedWAL, Node: m.now.ID, Count: int32(len(rd.Entries))}.About(&rd.Ready)
 	if rd.Snapshot != nil {
 		e.Reason = say.New("snapshot %d/%d", rd.Snapshot.Term, rd.Snapshot.Index)
 	} else if !raft.IsEmptyHardState(rd.Hard) {
@@ -169,7 +167,7 @@ func (p *player) applied(m *member, r *Record) {
 		p.emit(view.Event{Kind: view.Published, Node: n.ID, Count: int32(run.Count), Term: run.Term, Index: last})
 		for i := max(run.Index, n.Applied+1, n.Log.First()); i <= min(last, n.Log.Last()); i++ {
 			if e := n.Log.Entry(i); hasData(*e) {
-				p.emit(view.Event{Kind: view.Applied, Node: n.ID, Index: i, Subject: e})
+				p.emit(view.Event{Kind: view.Applied, Node: n.ID, Index: i}.About(e))
 			}
 		}
 		n.Applied, m.applied = max(n.Applied, last), r.Time
@@ -192,7 +190,8 @@ func (p *player) configure(m *member, r *Record) {
 	e := view.Event{Kind: view.ConfigSwitched, Node: n.ID, Reason: say.New("%v", config)}
 	if len(m.changes) > 0 {
 		i := max(slices.IndexFunc(m.changes, func(c change) bool { return fits(c.entry, config) }), 0)
-		e.Kind, e.Subject, e.Index = view.ConfigChanged, m.changes[i].entry, m.changes[i].entry.Index
+		e.Kind, e.Index = view.ConfigChanged, m.changes[i].entry.Index
+		e.SetSubject(m.changes[i].entry)
 		m.changes = slices.Delete(m.changes, i, i+1)
 	}
 	p.emit(e)

@@ -46,7 +46,7 @@ func (p *player) addLines(first, end int) {
 	p.setUp(m, first)
 	if received := p.facts.Messages.Received[first]; received != nil {
 		s.Kind, s.Message = view.KindDeliver, received
-		p.emit(view.Event{Kind: view.Delivered, Node: l.Member, Subject: received})
+		p.emit(view.Event{Kind: view.Delivered, Node: l.Member}.About(received))
 	}
 	var sent []*view.Message
 	for i := range lines {
@@ -70,12 +70,12 @@ func (p *player) send(m *member, messages []*view.Message, s view.Step) {
 		return
 	}
 	s.Kind, s.Stage, s.Message = view.KindStage, view.Send, nil
-	p.emit(view.Event{Kind: view.Sent, Node: m.now.ID, Count: int32(len(messages)), Subject: &view.Ready{Messages: messages}})
+	p.emit(view.Event{Kind: view.Sent, Node: m.now.ID, Count: int32(len(messages))}.About(&view.Ready{Messages: messages}))
 	for _, message := range messages {
 		if p.facts.Messages.Delivered[message] {
 			continue
 		}
-		e := view.Event{Kind: view.Lost, Node: message.From, Subject: message, Reason: say.New("%v did not log that it arrived", message.To)}
+		e := view.Event{Kind: view.Lost, Node: message.From, Reason: say.New("%v did not log that it arrived", message.To)}.About(message)
 		if to := p.evidence.Member(message.To); to == nil || !to.HasLog {
 			e.Kind, e.Reason = view.Untracked, say.New("there is no log of %v", message.To)
 		}
@@ -116,7 +116,7 @@ func (p *player) applyLine(m *member, l *evidence.Line) {
 		p.stopProcess(m, n.Failure)
 
 	case evidence.StartedElection:
-		p.emit(view.Event{Kind: view.Ticked, Node: n.ID, Subject: view.ElectionTimer})
+		p.emit(view.Event{Kind: view.Ticked, Node: n.ID}.About(view.ElectionTimer))
 		p.setTerm(m, l.Term)
 	case evidence.BecameFollower:
 		p.setTerm(m, l.Term)
@@ -159,7 +159,7 @@ func (p *player) applyLine(m *member, l *evidence.Line) {
 		p.setTerm(m, l.Term)
 		p.setLeader(m, 0)
 	case evidence.SteppedDown:
-		p.emit(view.Event{Kind: view.Ticked, Node: n.ID, Subject: view.ElectionTimer})
+		p.emit(view.Event{Kind: view.Ticked, Node: n.ID}.About(view.ElectionTimer))
 		event(view.Warned, 0, say.New("stepped down, because a quorum was not active"))
 	case evidence.TransferBegan:
 		event(view.TransferStarted, l.Peer, nil)
@@ -205,7 +205,7 @@ func (p *player) setRole(m *member, role view.Role) {
 	n.Role = role
 	m.setKnown(view.FactRole)
 	p.setChanged(m)
-	p.emit(view.Event{Kind: view.RoleChanged, Node: n.ID, Term: n.Term, Subject: role})
+	p.emit(view.Event{Kind: view.RoleChanged, Node: n.ID, Term: n.Term}.About(role))
 }
 
 func (p *player) setVote(m *member, id view.NodeID) {
@@ -279,7 +279,7 @@ func (p *player) setConfig(m *member, c *view.Config) {
 // emitIgnoredVote corrects what raft's line about a lease says, and emits its event.
 func (p *player) emitIgnoredVote(n *view.Node, e view.Event) {
 	if len(p.events) > 0 && p.events[0].Kind == view.Delivered {
-		e.Term = p.events[0].Subject.(*view.Message).Term // the line has the member's own term
+		e.Term = p.events[0].Message().Term // the line has the member's own term
 	}
 	if n.Role == view.Leader { // the line has the ticks until its next quorum check
 		e.Count = 0

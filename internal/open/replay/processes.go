@@ -71,7 +71,7 @@ func (p *player) startNode(m *member, l *evidence.Line) {
 		m.setKnown(view.FactTerm)
 	}
 	p.setLastEntry(m, l)
-	p.emit(view.Event{Kind: view.Started, Node: n.ID, Index: l.Index, Subject: how})
+	p.emit(view.Event{Kind: view.Started, Node: n.ID, Index: l.Index}.About(how))
 }
 
 // stopProcess handles a line that says that a process has ended.

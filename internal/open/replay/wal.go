@@ -256,7 +256,7 @@ func (a *recordMerger) add(w *memberWAL, time int64) {
 		p.emit(view.Event{Kind: view.SavedSnapshot, Node: w.now.ID, Term: r.SnapshotTerm, Index: r.SnapshotIndex, Synced: true, Reason: say.New("the record in the WAL")})
 	}
 	if len(rd.Entries) > 0 || hard != nil {
-		p.emit(view.Event{Kind: view.SavedWAL, Node: w.now.ID, Subject: rd, Count: int32(len(rd.Entries)), Bytes: int32(bytes), Synced: true, Reason: hard})
+		p.emit(view.Event{Kind: view.SavedWAL, Node: w.now.ID, Count: int32(len(rd.Entries)), Bytes: int32(bytes), Synced: true, Reason: hard}.About(rd))
 	}
 	if len(rd.Entries) > 0 {
 		if overwrote, ok := view.OverwriteEvent(w.now.ID, w.now.Log, &rd.Entries[0]); ok {
@@ -410,7 +410,7 @@ func (w *memberWAL) configure(p *player, e *raftpb.Entry) {
 		return // etcd ignores an impossible change
 	}
 	w.setConfig(p, c)
-	p.emit(view.Event{Kind: view.ConfigChanged, Node: w.now.ID, Subject: e, Reason: say.New("%v", c)})
+	p.emit(view.Event{Kind: view.ConfigChanged, Node: w.now.ID, Reason: say.New("%v", c)}.About(e))
 }
 
 // forgetConfig is called if the WAL lacks entries, which may have changed the configuration.

@@ -6,6 +6,7 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 
 	"raftviz/cluster/disk"
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/internal/open/evidence"
@@ -44,7 +45,7 @@ func listing(e *evidence.Evidence, d *evidence.Data) *disk.Listing {
 			l.Records = append(l.Records, disk.Record{Kind: disk.KindHardState, Hard: r.Hard, Text: say.New("term %d, vote %s, commit %d", r.Hard.Term, vote, r.Hard.Commit), Bytes: r.Hard.Size()})
 		}
 		if r.SnapshotIndex > 0 {
-			l.Records = append(l.Records, disk.Record{Kind: disk.KindSnapshot, Term: r.SnapshotTerm, Index: r.SnapshotIndex, Text: say.New("%v", disk.Position{Term: r.SnapshotTerm, Index: r.SnapshotIndex})})
+			l.Records = append(l.Records, disk.Record{Kind: disk.KindSnapshot, Term: r.SnapshotTerm, Index: r.SnapshotIndex, Text: say.New("%v", raftlog.Position{Term: r.SnapshotTerm, Index: r.SnapshotIndex})})
 		}
 	}
 	markUsed(l.Records, d.Log)

@@ -23,7 +23,7 @@ func TestErrorsInChinese(t *testing.T) {
 
 func TestWordsMatchTheTextOnTheScreen(t *testing.T) {
 	in := lang.Chinese.Naming(&view.View{Names: view.Names{1: "alpha"}})
-	s := &view.Step{Events: []view.Event{{Kind: view.RoleChanged, Node: 1, Subject: view.Leader, Term: 2}}}
+	s := &view.Step{Events: []view.Event{view.Event{Kind: view.RoleChanged, Node: 1, Term: 2}.About(view.Leader)}}
 	for text, want := range map[string]bool{"Alpha 任期": true, "became": false} {
 		if f := parse(t, text); f.Match(s, 0, in) != want {
 			t.Errorf("%q matches %q: %v, want %v", text, in.Say(s.Events[0]), !want, want)

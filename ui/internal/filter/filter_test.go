@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
+
 	"raftviz/cluster/say"
 
 	"raftviz/cluster/session"
@@ -66,9 +67,9 @@ func TestFiltersFindTheirEvents(t *testing.T) {
 		"kind:crash":   func(_ *view.Step, e *view.Event) bool { return slices.Contains(e.Kind.Groups(), "crash") },
 		"kind:applied": func(_ *view.Step, e *view.Event) bool { return e.Kind == view.Applied },
 		"kind:MsgApp": func(_ *view.Step, e *view.Event) bool {
-			m, ok := e.Subject.(*view.Message)
-			rd, _ := e.Subject.(*view.Ready)
-			return ok && m.Type.String() == "MsgApp" ||
+			m := e.Message()
+			rd := e.Ready()
+			return m != nil && m.Type.String() == "MsgApp" ||
 				e.Kind == view.Sent && slices.ContainsFunc(rd.Messages, func(m *view.Message) bool { return m.Type.String() == "MsgApp" })
 		},
 		"key:x":     aboutX,
@@ -259,7 +260,7 @@ func BenchmarkScan(b *testing.B) {
 
 func TestAMessageIsFoundByTheWordsOfTheScreenAndOfRaft(t *testing.T) {
 	m := &view.Message{From: 2, To: 1, Type: raftpb.MsgAppResp, Term: 3, Index: 16}
-	s := &view.Step{Events: []view.Event{{Kind: view.Delivered, Node: 1, Subject: m}}}
+	s := &view.Step{Events: []view.Event{view.Event{Kind: view.Delivered, Node: 1}.About(m)}}
 	for text, want := range map[string]bool{"n2→n1 up to 16": true, "n2->n1 0/16": true, "rejected": false} {
 		if f := parse(t, text); f.Match(s, 0, lang.English) != want {
 			t.Errorf("%q matches: %v, want %v", text, !want, want)

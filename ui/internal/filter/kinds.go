@@ -71,7 +71,7 @@ func KindNames() []string {
 // KindName returns a value for the term "kind:" that finds events like e. It is the type of the
 // event's message. For an event without a message, it is the name of the event's kind.
 func KindName(e *view.Event) string {
-	if m, ok := e.Subject.(*view.Message); ok {
+	if m := e.Message(); m != nil {
 		return m.Type.String()
 	}
 	return e.Kind.String()

@@ -51,7 +51,7 @@ func (f *Filter) matchSubject(e *view.Event) bool {
 	}
 	wanted := func(m *view.Message) bool { return slices.Contains(f.messages, m.ID) }
 	// The Count of a Duplicated event is the ID of the copy.
-	copied := e.Kind == view.Duplicated && slices.Contains(f.messages, int(e.Count))
+	copied := e.Kind == view.Duplicated && slices.Contains(f.messages, e.CopyID())
 	if len(f.messages) > 0 && !copied && !hasMessage(e, wanted) {
 		return false
 	}
@@ -61,11 +61,11 @@ func (f *Filter) matchSubject(e *view.Event) bool {
 // hasMessage reports whether match returns true for the message of an event, or for a message of
 // its Ready.
 func hasMessage(e *view.Event, match func(*view.Message) bool) bool {
-	switch subject := e.Subject.(type) {
-	case *view.Message:
-		return match(subject)
-	case *view.Ready:
-		return e.Kind != view.SavedWAL && slices.ContainsFunc(subject.Messages, match)
+	if m := e.Message(); m != nil {
+		return match(m)
+	}
+	if rd := e.Ready(); rd != nil {
+		return e.Kind != view.SavedWAL && slices.ContainsFunc(rd.Messages, match)
 	}
 	return false
 }
@@ -83,25 +83,27 @@ func Keys(e *view.Event) (keys []string) {
 
 // ranges returns the same keys as Keys, and ranges of keys.
 func ranges(e *view.Event, written keyReader) (keys []kv.Range) {
-	switch subject := e.Subject.(type) {
-	case *view.Request:
-		return []kv.Range{{From: subject.Key}}
-	case *raftpb.Entry:
-		return written.add(nil, []raftpb.Entry{*subject})
-	case *view.Message:
-		return written.add(nil, subject.Entries)
-	case *view.Ready:
+	if r := e.Request(); r != nil {
+		return []kv.Range{{From: r.Key}}
+	}
+	if entry := e.Entry(); entry != nil {
+		return written.add(nil, []raftpb.Entry{*entry})
+	}
+	if m := e.Message(); m != nil {
+		return written.add(nil, m.Entries)
+	}
+	if rd := e.Ready(); rd != nil {
 		// Took is about the whole Ready, SavedWAL about its Entries, and Sent about its Messages.
 		if e.Kind != view.Sent {
-			keys = written.add(keys, subject.Entries)
+			keys = written.add(keys, rd.Entries)
 		}
 		if e.Kind != view.SavedWAL {
-			for _, m := range subject.Messages {
+			for _, m := range rd.Messages {
 				keys = written.add(keys, m.Entries)
 			}
 		}
 		if e.Kind == view.Took {
-			keys = written.add(keys, subject.CommittedEntries)
+			keys = written.add(keys, rd.CommittedEntries)
 		}
 	}
 	return keys
@@ -164,7 +166,7 @@ func (f *Filter) matchTerm(s *view.Step, e *view.Event) bool {
 	if len(f.terms) == 0 {
 		return true
 	}
-	if m, ok := e.Subject.(*view.Message); ok {
+	if m := e.Message(); m != nil {
 		return slices.Contains(f.terms, m.Term)
 	}
 	n := s.View.Node(e.Node)
@@ -179,8 +181,7 @@ func (f *Filter) rowOf(e *view.Event, in lang.Language) string {
 	}
 	data := func(e *raftpb.Entry) string { return in.Say(view.SayData(e)) }
 	text := in.Node(e.Node) + " " + in.Say(e)
-	switch e.Subject.(type) {
-	case *view.Message, *raftpb.Entry:
+	if e.Message() != nil || e.Entry() != nil {
 		text = notation.Writer{Say: in.Say, Data: data, Width: grid.Width, Clip: grid.Clip}.Event(e) + " | " + text
 	}
 	return strings.ToLower(text)

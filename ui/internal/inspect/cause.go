@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"raftviz/cluster/explain/readycause"
-	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/paint"
 )
@@ -28,7 +27,7 @@ func causesOf(f *frame.Frame, item frame.Item) []readycause.Note {
 			return f.Causes.Ready(item.Node, rd, item.Name)
 		}
 	case frame.Event:
-		if m, ok := f.Step(item.Step).Events[item.Number].Subject.(*view.Message); ok {
+		if m := f.Step(item.Step).Events[item.Number].Message(); m != nil {
 			return f.Causes.At(item.Step).Message(m.ID)
 		}
 		return f.Causes.At(item.Step).Step()

@@ -7,6 +7,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/explain/notation"
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/record"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -98,7 +99,7 @@ func statusOf(v *view.View, n *view.Node, e *raftpb.Entry) any {
 	case n.Unknown.Has(view.FactLog):
 		return say.Word("its entries are unknown")
 	case e.Index < n.Log.First() && byIndex > 0:
-		return say.New("no: its snapshot has %v instead", notate.At(byTerm, byIndex))
+		return say.New("no: its snapshot has %v instead", raftlog.At(byTerm, byIndex))
 	case e.Index < n.Log.First() && !v.RunsRaft(): // the snapshot can have another entry
 		return say.New("its log is compacted up to index %d", n.Log.Compacted)
 	case e.Index < n.Log.First():

@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"slices"
 
-	"go.etcd.io/etcd/raft/v3/raftpb"
-
 	"raftviz/cluster/command"
 	"raftviz/cluster/record"
 	"raftviz/cluster/say"
@@ -44,30 +42,33 @@ func describeEvent(f *frame.Frame, item frame.Item) *Description {
 
 // subject adds the fields of the event's subject.
 func (d *Description) subject(v *view.View, e *view.Event) {
-	switch subject := e.Subject.(type) {
-	case *view.Message:
-		m := aboutMessage(v, subject)
+	if message := e.Message(); message != nil {
+		m := aboutMessage(v, message)
 		d.Term = m.Term
 		d.sentences = append(d.sentences, m.sentences...)
 		d.groups = append(d.groups, m.groups...)
-	case *view.Ready:
+	}
+	if rd := e.Ready(); rd != nil {
 		d.Term, d.see = "Ready", append(d.see, "exact")
 		var g group
-		g.add("Ready", subject, "Ready")
-		d.add(g, numberMessages(subject))
-	case *raftpb.Entry:
+		g.add("Ready", rd, "Ready")
+		d.add(g, numberMessages(rd))
+	}
+	if entry := e.Entry(); entry != nil {
 		d.Term = "entry"
-		d.add(entryFields(subject))
-	case *view.Request:
+		d.add(entryFields(entry))
+	}
+	if r := e.Request(); r != nil {
 		d.Term = "operation"
-		d.add(requestFields(subject))
-	case *view.Violation:
-		d.Term = subject.Property.String()
-		g := fieldsOf("violation", record.ViolationOf(subject))
-		g.set("text", subject.Text)
-		g.set("cause", subject.Cause)
+		d.add(requestFields(r))
+	}
+	if violation := e.Violation(); violation != nil {
+		d.Term = violation.Property.String()
+		g := fieldsOf("violation", record.ViolationOf(violation))
+		g.set("text", violation.Text)
+		g.set("cause", violation.Cause)
 		d.add(g)
-		d.see = append(d.see, fmt.Sprintf("goto %d", subject.Steps[0]))
+		d.see = append(d.see, fmt.Sprintf("goto %d", violation.Steps[0]))
 	}
 }
 

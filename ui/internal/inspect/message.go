@@ -133,18 +133,18 @@ func (d *delivery) read(s *view.Step, id int) {
 		d.flight, d.message = &s.Messages[i], s.Messages[i].Message
 	}
 	for _, e := range s.Events {
-		switch subject := e.Subject.(type) {
-		case *view.Message:
-			if subject.ID == id && e.Kind == view.SentByHand {
-				d.message, d.sent = subject, s.View.Step
+		if m := e.Message(); m != nil {
+			if m.ID == id && e.Kind == view.SentByHand {
+				d.message, d.sent = m, s.View.Step
 			}
-			if subject.ID == id && (e.Kind == view.Delivered || e.Kind == view.Dropped || e.Kind == view.Lost) {
-				d.message, d.end, d.how = subject, s.View.Step, e
+			if m.ID == id && (e.Kind == view.Delivered || e.Kind == view.Dropped || e.Kind == view.Lost) {
+				d.message, d.end, d.how = m, s.View.Step, e
 			}
-		case *view.Ready:
-			k := slices.IndexFunc(subject.Messages, func(m *view.Message) bool { return m.ID == id })
+		}
+		if rd := e.Ready(); rd != nil {
+			k := slices.IndexFunc(rd.Messages, func(m *view.Message) bool { return m.ID == id })
 			if k >= 0 {
-				d.message = subject.Messages[k]
+				d.message = rd.Messages[k]
 			}
 			if k >= 0 && e.Kind == view.Sent {
 				d.sent = s.View.Step

@@ -186,9 +186,9 @@ func configFields(c *view.Config) group {
 // quorum returns a text with the number of voters that must agree on a decision: "2 of 3 voters".
 func quorum(c *view.Config) any {
 	if c.Joint() {
-		return say.New("%d of %d old voters, and %d of %d new voters", len(c.Outgoing)/2+1, len(c.Outgoing), len(c.Voters)/2+1, len(c.Voters))
+		return say.New("%d of %d old voters, and %d of %d new voters", view.Quorum(len(c.Outgoing)), len(c.Outgoing), view.Quorum(len(c.Voters)), len(c.Voters))
 	}
-	return say.New("%d of %d voters", len(c.Voters)/2+1, len(c.Voters))
+	return say.New("%d of %d voters", view.Quorum(len(c.Voters)), len(c.Voters))
 }
 
 func describeKey(f *frame.Frame, item frame.Item) *Description {

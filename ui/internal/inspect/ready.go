@@ -27,7 +27,7 @@ func readyOf(f *frame.Frame, id view.NodeID) *view.Ready {
 // readyOfRow returns the Ready of a row in the table of Readies, nil for any other event.
 func readyOfRow(f *frame.Frame, item frame.Item) *view.Ready {
 	if e := &f.Step(item.Step).Events[item.Number]; item.Node != 0 && e.Kind == view.Took {
-		return e.Subject.(*view.Ready)
+		return e.Ready()
 	}
 	return nil
 }

@@ -106,16 +106,16 @@ func history(v view.View, rd *view.Ready) []*view.Step {
 	}
 	tick := func(number int, id view.NodeID, count int32) *view.Step {
 		return &view.Step{View: at(number), Command: 8, Kind: view.KindTick, Node: id,
-			Events: []view.Event{{Kind: view.Ticked, Node: id, Subject: view.ElectionTimer, Count: count, Bytes: 13}}}
+			Events: []view.Event{view.Event{Kind: view.Ticked, Node: id, Count: count, Bytes: 13}.About(view.ElectionTimer)}}
 	}
 	return []*view.Step{
 		tick(209, 1, 4), tick(210, 2, 0), tick(211, 3, 6),
 		{View: at(212), Command: 9, Kind: view.KindDeliver, Node: 2, Message: v.Messages[2].Message, Events: []view.Event{
-			{Kind: view.Delivered, Node: 2, Peer: 1, Subject: v.Messages[2].Message},
+			view.Event{Kind: view.Delivered, Node: 2, Peer: 1}.About(v.Messages[2].Message),
 			{Kind: view.CommitAdvanced, Node: 2, Index: 7}}},
-		{View: at(213), Command: 9, Kind: view.KindTake, Node: 2, Events: []view.Event{{Kind: view.Took, Node: 2, Index: 12, Subject: rd}}},
+		{View: at(213), Command: 9, Kind: view.KindTake, Node: 2, Events: []view.Event{view.Event{Kind: view.Took, Node: 2, Index: 12}.About(rd)}},
 		{View: at(214), Command: 10, Kind: view.KindStage, Node: 2, Stage: view.SaveWAL, Events: []view.Event{
-			{Kind: view.SavedWAL, Node: 2, Reason: say.New("HardState"), Bytes: 12, Subject: &view.Ready{}}}},
+			view.Event{Kind: view.SavedWAL, Node: 2, Reason: say.New("HardState"), Bytes: 12}.About(&view.Ready{})}},
 	}
 }
 

@@ -88,7 +88,7 @@ func TestViolation(t *testing.T) {
 	v := f.View()
 	v.Violations = []*view.Violation{found, {Property: view.ElectionSafety}, found}
 	shown := f.Step(f.At)
-	shown.Events = append(shown.Events, view.Event{Kind: view.Violated, Node: 2, Term: 2, Index: 7, Subject: found})
+	shown.Events = append(shown.Events, view.Event{Kind: view.Violated, Node: 2, Term: 2, Index: 7}.About(found))
 	v.Nodes[0].Broken = rule.Set(0).With(rule.NoFsync)
 	v.Nodes[1].Broken = v.Nodes[0].Broken.With(rule.SaveHardStateBeforeSnapshot).With(rule.SkipAdvance)
 	v.Nodes[2].Broken = rule.Set(0).With(rule.SaveHardStateBeforeSnapshot)

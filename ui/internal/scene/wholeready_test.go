@@ -61,7 +61,7 @@ func TestTheFirstScreenHasTheWholeReadyAtAnySize(t *testing.T) {
 			if s.Kind != view.KindTake || s.Events[0].Kind != view.Took {
 				continue
 			}
-			fields := setFields(s.Events[0].Subject.(*view.Ready))
+			fields := setFields(s.Events[0].Ready())
 			kind := fmt.Sprint(fields)
 			if drawn[kind]++; drawn[kind] > 4 { // most Readies are heartbeats
 				continue

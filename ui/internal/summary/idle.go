@@ -87,10 +87,10 @@ func isRoutine(step *view.Step, e *view.Event) bool {
 	case view.Unreachable:
 		return step.Kind.IsWork()
 	case view.Took, view.Sent, view.SavedWAL:
-		rd, ok := e.Subject.(*view.Ready)
-		return ok && rd.OnlyHeartbeats()
+		rd := e.Ready()
+		return rd != nil && rd.OnlyHeartbeats()
 	case view.Arrived, view.Delivered, view.Lost:
-		m, _ := e.Subject.(*view.Message)
+		m := e.Message()
 		return m.IsPlainHeartbeat()
 	}
 	return false

@@ -130,7 +130,7 @@ func (o *Operation) ReasonIn(v *view.View) *say.Text {
 // addOperation adds an operation if the event is its request. If the event is the end of an
 // operation, addOperation records the result.
 func (s *Summary) addOperation(kept *history.Kept, step int, e *view.Event) {
-	r, _ := e.Subject.(*view.Request)
+	r := e.Request()
 	switch e.Kind {
 	case view.Proposed:
 		s.Operations = append(s.Operations, Operation{Request: r, Asked: step})
@@ -138,11 +138,11 @@ func (s *Summary) addOperation(kept *history.Kept, step int, e *view.Event) {
 			s.addPut(r, kept.Step(step), appended(kept, step, e.Node))
 		}
 	case view.Delivered:
-		if m := e.Subject.(*view.Message); m.Type == raftpb.MsgProp {
+		if m := e.Message(); m.Type == raftpb.MsgProp {
 			s.addForwarded(kept.Step(step), m, appended(kept, step, m.To))
 		}
 	case view.Duplicated:
-		for _, o := range s.putsIn(e.Subject.(*view.Message)) {
+		for _, o := range s.putsIn(e.Message()) {
 			o.forwarded++
 		}
 	case view.CommitAdvanced:
@@ -153,9 +153,9 @@ func (s *Summary) addOperation(kept *history.Kept, step int, e *view.Event) {
 			s.decideAll(now)
 		}
 	case view.Lost:
-		s.loseProposal(kept.Step(step), e.Subject.(*view.Message), e.Reason)
+		s.loseProposal(kept.Step(step), e.Message(), e.Reason)
 	case view.Dropped:
-		s.loseProposal(kept.Step(step), e.Subject.(*view.Message), say.New("a user dropped it"))
+		s.loseProposal(kept.Step(step), e.Message(), say.New("a user dropped it"))
 	case view.Got:
 		s.Operations = append(s.Operations, Operation{Request: r, Asked: step, End: step, Fate: Acknowledged})
 		s.markStale(kept, step, r)
@@ -200,7 +200,7 @@ func (s *Summary) end(step int, r *view.Request, e *view.Event, fate Fate) {
 		o.Why = e.Reason
 	}
 	if e.Kind == view.Abandoned {
-		o.Status = int(e.Count)
+		o.Status = e.HTTPStatus()
 	}
 }
 

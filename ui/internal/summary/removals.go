@@ -44,8 +44,8 @@ func (s *Summary) addRemovals(step int, e *view.Event) {
 
 // removedIn returns the members that the entry of an event removes. An event from a log has no entry.
 func removedIn(e *view.Event) (members []view.NodeID) {
-	entry, ok := e.Subject.(*raftpb.Entry)
-	if !ok {
+	entry := e.Entry()
+	if entry == nil {
 		return nil
 	}
 	change, err := view.DecodeConfChange(entry)

@@ -11,7 +11,7 @@ func (s *Summary) IsStale(e *view.Event) bool {
 	if e.Kind != view.Got && e.Kind != view.Acknowledged {
 		return false
 	}
-	r := e.Subject.(*view.Request)
+	r := e.Request()
 	i, ok := s.Find(r.Step, r.ID)
 	return ok && s.Operations[i].Stale != nil
 }

@@ -36,7 +36,7 @@ func (s *Summary) IsDisputed(e *view.Event, step int) bool {
 	if len(s.failed) == 0 || e.Kind != view.Got && e.Kind != view.Acknowledged {
 		return false
 	}
-	r := e.Subject.(*view.Request)
+	r := e.Request()
 	i, ok := s.Find(r.Step, r.ID)
 	return ok && s.DisputedBy(&s.Operations[i], step) != nil
 }

@@ -90,7 +90,7 @@ func logDeviationChecks() checks {
 // lacksRule reports whether a node was ever told to break a rule of the algorithm.
 func (m *moment) lacksRule() bool {
 	e, _ := m.lastEvent(func(e *view.Event) bool {
-		return e.Kind == view.RuleBroken && rule.Algorithm.Has(e.Subject.(rule.Rule))
+		return e.Kind == view.RuleBroken && rule.Algorithm.Has(e.Rule())
 	})
 	return e != nil
 }

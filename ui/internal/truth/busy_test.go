@@ -54,7 +54,7 @@ func runBusily(seed int) *run {
 
 // findRareParts names what makes a Ready busy.
 func findRareParts(k take) (parts []string) {
-	rd := k.step.Events[0].Subject.(*view.Ready)
+	rd := k.step.Events[0].Ready()
 	messages := slices.Concat(rd.Messages, rd.PeerResponses())
 	hasAmongOthers := func(matches func(m *view.Message) bool) bool {
 		return slices.ContainsFunc(messages, matches) && !every(messages, matches)
@@ -167,7 +167,7 @@ func findBoxFault(box []string, k take, isTaken bool) string {
 	if !ok {
 		return "the box lacks one of the five fields"
 	}
-	rd := k.step.Events[0].Subject.(*view.Ready)
+	rd := k.step.Events[0].Ready()
 	messages := findMessagesFault(values[2], rd.Messages, nil)
 	switch {
 	case rd.Async && len(rd.Messages) == 0: // the row has the messages for the threads
@@ -205,7 +205,7 @@ func findRowFault(table []string, title string, k take) string {
 	if at < 0 || !strings.Contains(table[at], k.name()+" ") {
 		return "the table lacks the Ready"
 	}
-	row, rd := []rune(table[at]), k.step.Events[0].Subject.(*view.Ready)
+	row, rd := []rune(table[at]), k.step.Events[0].Ready()
 	var cells []string
 	titles := findInRow(tableTitle, []rune(table[0]))
 	for i, column := range titles {

@@ -101,11 +101,11 @@ func comesTrue(s *statement) bool {
 // that put begin with argument i.
 func missesPut(s *statement, i int, answers func(get *view.Request) bool) bool {
 	isPut := func(e *view.Event) bool {
-		r, _ := e.Subject.(*view.Request)
+		r := e.Request()
 		return e.Kind == view.Acknowledged && r.Key == s.args[i] && r.Value == s.args[i+1]
 	}
 	got := scriptOf(s).happened(func(e *view.Event) bool {
-		get, _ := e.Subject.(*view.Request)
+		get := e.Request()
 		return e.Kind == view.Got && e.Node == s.nodeID(0) && get.Key == s.args[i] && get.Step > s.int(i+2) && answers(get)
 	})
 	return got != nil && hasEvent(scriptOf(s).lab.Step(s.int(i+2)), isPut)

@@ -173,7 +173,7 @@ func probeReasonChecks() checks {
 func (s *statement) snapshotEnds(leader *view.Node, peer view.NodeID, upTo int) (steps []*view.Step, ends []view.Event) {
 	for at := 1; at <= upTo; at++ {
 		for _, e := range s.step(at).Events {
-			m, _ := e.Subject.(*view.Message)
+			m := e.Message()
 			isSnapshot := m != nil && m.Type == raftpb.MsgSnap && m.From == leader.ID && m.To == peer && m.Term == leader.Term
 			if isSnapshot && slices.Contains([]view.EventKind{view.Delivered, view.Lost, view.Dropped}, e.Kind) {
 				steps, ends = append(steps, s.step(at)), append(ends, e)
@@ -188,7 +188,7 @@ func (s *statement) snapshotEnds(leader *view.Node, peer view.NodeID, upTo int) 
 func (s *statement) countOutdated(leader *view.Node, peer view.NodeID, upTo int) (count int, last uint64) {
 	steps, ends := s.snapshotEnds(leader, peer, upTo)
 	for i, e := range ends {
-		index, log := e.Subject.(*view.Message).Snapshot.Index, steps[i].View.Node(leader.ID).Log
+		index, log := e.Message().Snapshot.Index, steps[i].View.Node(leader.ID).Log
 		if e.Kind == view.Delivered && index < log.Last() && log.Entry(index+1) == nil {
 			count, last = count+1, index
 		}

@@ -50,7 +50,7 @@ func askForCauses(m *moment) {
 	}
 	for at := m.at; at > max(m.at-recentSteps, 0); at-- {
 		if step := m.step(at); step.Kind == view.KindTake && step.Events[0].Kind == view.Took {
-			rd := step.Events[0].Subject.(*view.Ready)
+			rd := step.Events[0].Ready()
 			if all := slices.Concat(rd.Messages, rd.PeerResponses(), rd.OwnResponses()); len(all) > 0 {
 				m.askForMore(topic{asked: fmt.Sprint("why message ", all[len(all)-1].ID)})
 			}
@@ -185,9 +185,12 @@ func causeCallChecks() checks {
 		"call of Step with %v": ofCall(func(s *statement, c calledIn) bool { return c.allowsCall("Step(" + s.text(0) + ")") }),
 		"%v for %s": ofCall(func(s *statement, c calledIn) bool {
 			return c.Kind == view.KindRequest && hasEvent(c.Step, func(e *view.Event) bool {
-				request := fmt.Sprint(e.Subject)
+				if e.Kind != view.Proposed {
+					return false
+				}
+				request := e.Request().String()
 				begin, clipped := strings.CutSuffix(s.text(1), "…")
-				return e.Kind == view.Proposed && (request == s.text(1) || clipped && strings.HasPrefix(request, begin))
+				return request == s.text(1) || clipped && strings.HasPrefix(request, begin)
 			})
 		}),
 		"%v #%d from %v": ofCall(func(s *statement, c calledIn) bool {
@@ -230,7 +233,7 @@ func (s *statement) queuedMessage(c calledIn, i int) *view.Message {
 	for s.step(step).Kind != view.KindTake || s.step(step).Node != c.now.ID {
 		step++
 	}
-	rd := s.step(step).Events[0].Subject.(*view.Ready)
+	rd := s.step(step).Events[0].Ready()
 	for _, m := range slices.Concat(rd.Messages, rd.PeerResponses(), rd.OwnResponses()) {
 		if m.ID == s.int(i) && m.To == s.nodeID(i+1) && c.queues(m.Type, m.To) {
 			return m

@@ -5,9 +5,9 @@ import (
 	"reflect"
 	"slices"
 
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
-	"raftviz/ui/internal/pane/notate"
 )
 
 // speaker is a part of raftviz that says things about a cluster.
@@ -126,7 +126,7 @@ func (s *statement) String() string { return say.Printer{}.Sprintf(s.format, s.p
 // splitPlaces returns arguments in which each place in a log is two numbers: its term and its index.
 func splitPlaces(args []any) (split []any) {
 	for _, arg := range args {
-		if at, ok := arg.(notate.Place); ok {
+		if at, ok := arg.(raftlog.Position); ok {
 			split = append(split, at.Term, at.Index)
 		} else {
 			split = append(split, arg)

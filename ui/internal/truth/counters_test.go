@@ -14,7 +14,7 @@ func isTickOf(step *view.Step, id view.NodeID) bool {
 }
 
 func isStalledTickOf(step *view.Step, id view.NodeID) bool {
-	return hasEvent(step, func(e *view.Event) bool { return e.Kind == view.Ticked && e.Node == id && e.Subject == view.StallTimer })
+	return hasEvent(step, func(e *view.Event) bool { return e.Kind == view.Ticked && e.Node == id && e.IsTickOf(view.StallTimer) })
 }
 
 // ticksBetween counts the ticks of a node after one step, up to another one. stalled is the part that its raft has missed.

@@ -142,15 +142,15 @@ func isInFiles(files *disk.Listing, term, index uint64) bool {
 // loses reports whether the crash has lost exactly what a text names, and whether the Crashed event says the same. The
 // text is "" for nothing.
 func (t *crashTrial) loses(text string) bool {
-	want := "nothing is lost"
+	want := keptFiles
 	if text != "" {
 		want = "it lost " + text
 	}
-	return !t.damaged() && t.loss() == text && (t.event == nil || fmt.Sprint(t.event.Subject) == want)
+	return !t.damaged() && t.loss() == text && (t.event == nil || t.event.Loss().String() == want)
 }
 
-// keptOnScreen is how the screen says "nothing is lost".
-const keptOnScreen = "its log and HardState are on disk; its store was in memory"
+// keptFiles is the text of a crash that has lost nothing of the files.
+const keptFiles = "its log and HardState are on disk; its store was in memory"
 
 // This speaker is the Crashed event of each node whose process runs.
 func init() {
@@ -174,8 +174,7 @@ func init() {
 		},
 		checks: checks{
 			"it lost %s":            fact(func(s *statement) bool { return s.more.(*crashTrial).loses(s.text(0)) }),
-			"nothing is lost":       fact(func(s *statement) bool { return s.more.(*crashTrial).loses("") }),
-			keptOnScreen:            fact(func(s *statement) bool { return s.more.(*crashTrial).loses("") }),
+			keptFiles:               fact(func(s *statement) bool { return s.more.(*crashTrial).loses("") }),
 			"its files are damaged": fact(func(s *statement) bool { return !s.more.(*crashTrial).restarted.Up }),
 
 			"its vote for %v at term %d": named,

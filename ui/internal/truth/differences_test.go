@@ -42,7 +42,7 @@ func afterEvent(function string, fits func(e *view.Event, was, now *view.Node) b
 }
 
 func requestDifferences() checks {
-	ofRead := func(e *view.Event, _, _ *view.Node) bool { return e.Subject.(*view.Request).Kind == view.ReadRequest }
+	ofRead := func(e *view.Event, _, _ *view.Node) bool { return e.Request().Kind == view.ReadRequest }
 	return checks{
 		"This code would wait for a leader.": afterEvent("node.run: propc",
 			func(_ *view.Event, _, n *view.Node) bool { return n.Up && n.Lead == 0 }, view.Refused),
@@ -57,7 +57,7 @@ func requestDifferences() checks {
 		}),
 		"This code would have answered 503 after 50 ticks.": general("requestTimeout", func(s *statement) bool {
 			asked, _ := s.lastEvent(func(e *view.Event) bool {
-				return e.Kind == view.Proposed && e.Node == s.id && s.step(e.Subject.(*view.Request).Step).Tick+50 <= s.v.Tick
+				return e.Kind == view.Proposed && e.Node == s.id && s.step(e.Request().Step).Tick+50 <= s.v.Tick
 			})
 			return asked != nil
 		}),
@@ -83,7 +83,7 @@ func (s *statement) lacksFsyncOfChange() bool {
 func readyDifferences() checks {
 	sends := func(test func(*view.Node, *view.Message) bool) func(*view.Event, *view.Node, *view.Node) bool {
 		return func(e *view.Event, _, n *view.Node) bool {
-			return slices.ContainsFunc(e.Subject.(*view.Ready).Messages, func(m *view.Message) bool { return test(n, m) })
+			return slices.ContainsFunc(e.Ready().Messages, func(m *view.Message) bool { return test(n, m) })
 		}
 	}
 	return checks{
@@ -92,7 +92,7 @@ func readyDifferences() checks {
 		"raftexample would end here, at its own removal.": afterEvent("publishEntries",
 			func(e *view.Event, _, n *view.Node) bool { return n.Up && !n.Removed }, view.ConfigChanged),
 		"This code would reject the removed member.": afterEvent("IsIDRemoved",
-			func(e *view.Event, _, n *view.Node) bool { return !n.Config.Has(e.Subject.(*view.Message).From) }, view.Delivered),
+			func(e *view.Event, _, n *view.Node) bool { return !n.Config.Has(e.Message().From) }, view.Delivered),
 		"This code would not reach a removed member.": afterEvent("RemovePeer",
 			sends(func(n *view.Node, m *view.Message) bool { return !n.Config.Has(m.To) }), view.Sent),
 		"This code would fsync the commit index in send.": general("send", (*statement).lacksFsyncOfChange),

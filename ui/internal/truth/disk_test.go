@@ -10,6 +10,7 @@ import (
 
 	"raftviz/cluster/act"
 	"raftviz/cluster/disk"
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
@@ -196,7 +197,7 @@ func diskRecoveryChecks() checks {
 			return s.text(0) == snapshotText(n.Log) && s.text(2) == entriesText(n.Log)
 		}),
 		"%v: the newest one that has a file and a WAL record, and is not after commit %d": recovers(func(s *statement, n *view.Node) bool {
-			return s.text(0) == snapshotText(n.Log) && s.number(1) == n.Commit
+			return raftlog.At(s.number(0), s.number(1)).String() == snapshotText(n.Log) && s.number(2) == n.Commit
 		}),
 		"none: the log is read from its beginning": recovers(func(_ *statement, n *view.Node) bool { return n.Log.Compacted == 0 }),
 		"no HardState":                     recovers(func(_ *statement, n *view.Node) bool { return hasNoHardState(n) }),

@@ -20,7 +20,7 @@ func advancedEarly(s *statement) bool {
 		if took == nil {
 			return false
 		}
-		rd := took.Subject.(*view.Ready)
+		rd := took.Ready()
 		before := rd.Plan
 		if i := slices.Index(before, view.Advance); i >= 0 {
 			before = before[:i]

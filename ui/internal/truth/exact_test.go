@@ -43,7 +43,7 @@ func speakOfExactReadies(m *moment) {
 		if take.Events[0].Kind != view.Took {
 			continue
 		}
-		rd, now := take.Events[0].Subject.(*view.Ready), take.View.Node(take.Node)
+		rd, now := take.Events[0].Ready(), take.View.Node(take.Node)
 		for _, fold := range []exact.Fold{exact.FoldNothing, exact.FoldEmpty} {
 			for _, row := range m.lab.ExactReadies().Taken(at, now, rd).Rows(fold, "") {
 				about := topic{asked: fmt.Sprintf("%s of the Ready of step %d", row.Path, at), id: now.ID, more: glossed{take, rd, now, &row, row.Message}}
@@ -298,7 +298,7 @@ var usedFields = map[raftpb.MessageType][]string{
 func ofRefusal(holds func(s *statement, request *view.Message, was *view.Node) bool) check {
 	return ofGloss(func(s *statement, g glossed) bool {
 		at := s.lastStepUpTo(g.take.Step, func(step *view.Step) bool {
-			return slices.ContainsFunc(step.Events, func(e view.Event) bool { return e.Kind == view.Rejected && e.Subject == g.m.Rejection })
+			return slices.ContainsFunc(step.Events, func(e view.Event) bool { return e.Kind == view.Rejected && e.Rejection() == g.m.Rejection })
 		})
 		return g.m.Reject && (g.m.Rejection == nil || holds(s, s.step(at).Message, s.step(at-1).View.Node(g.now.ID)))
 	})

@@ -106,7 +106,7 @@ func (s *statement) isLost(r *view.Request) bool {
 	traced := &statement{moment: s.moment, topic: topic{id: r.Node, more: &trace.Story{Request: r}}}
 	return !s.isPutCommitted(r) && every(traced.futures(), func(b *branch) bool {
 		return b.happened(func(e *view.Event) bool {
-			entry, _ := e.Subject.(*raftpb.Entry)
+			entry := e.Entry()
 			return e.Kind == view.Applied && carriesPut(entry, r) && e.Index <= b.view().Node(e.Node).Commit
 		}) == nil
 	})
@@ -125,7 +125,7 @@ func (s *statement) answerOf(r *view.Request) (*view.Request, *view.Node) {
 	if r.Kind == view.ReadRequest {
 		var e *view.Event
 		e, step = s.endOfRequest(r, view.Acknowledged)
-		r = e.Subject.(*view.Request)
+		r = e.Request()
 	}
 	return r, s.step(step).View.Node(r.Node)
 }
@@ -153,7 +153,7 @@ func (s *statement) isStale(r *view.Request) bool {
 func (s *statement) missesAcknowledgedPut(r *view.Request) bool {
 	_, from := s.answerOf(r)
 	e, _ := s.rewound(r.Step).lastEvent(func(e *view.Event) bool {
-		return e.Kind == view.Acknowledged && e.Index > from.Applied && e.Subject.(*view.Request).Key == r.Key && s.wasCommitted(e.Term, e.Index)
+		return e.Kind == view.Acknowledged && e.Index > from.Applied && e.Request().Key == r.Key && s.wasCommitted(e.Term, e.Index)
 	})
 	return e != nil && !r.Found
 }

@@ -197,13 +197,13 @@ func (s *sighting) message() *view.Message {
 				all[m.ID] = m.Message
 			}
 			for _, e := range events {
-				if rd, ok := e.Subject.(*view.Ready); ok {
+				if rd := e.Ready(); rd != nil {
 					for _, m := range slices.Concat(rd.Messages, rd.PeerResponses()) {
 						all[m.ID] = m
 					}
 				}
 				if e.Kind == view.SentByHand {
-					m := e.Subject.(*view.Message)
+					m := e.Message()
 					all[m.ID] = m
 				}
 			}

@@ -80,7 +80,7 @@ func inspectorRunChecks() checks {
 // storesDifferIn reports whether a step up to the moment has found that the stores violate state-machine-safety.
 func (s *statement) storesDifferIn(step int) bool {
 	return step <= s.at && s.step(step).Timing.Compared != nil && slices.ContainsFunc(s.step(step).Events, func(e view.Event) bool {
-		return e.Kind == view.Violated && e.Subject.(*view.Violation).Property == view.StateMachineSafety
+		return e.Kind == view.Violated && e.Violation().Property == view.StateMachineSafety
 	})
 }
 

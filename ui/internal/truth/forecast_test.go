@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"slices"
 
-	"go.etcd.io/etcd/raft/v3/raftpb"
-
 	"raftviz/cluster/view"
 )
 
@@ -108,7 +106,7 @@ func replayEventChecks() checks {
 			return step.Kind == view.KindTick && s.lab.Settings().CheckQuorum && n.Term == was.Term
 		}),
 		"%v overwrites %d/%d": happensTo(func(s *statement, e *view.Event) bool {
-			old, _ := e.Subject.(*raftpb.Entry)
+			old := e.Entry()
 			return e.Kind == view.Overwrote && old.Term == s.number(1) && old.Index == s.number(2)
 		}),
 		"%v aborts its transfer to %v": happens(func(s *statement, step, before *view.Step) bool {
@@ -125,7 +123,7 @@ func replayEventChecks() checks {
 		"%d/%d is lost": happens(func(s *statement, step, _ *view.Step) bool { return excludes(&step.View, s.number(0), s.number(1)) }),
 		"the property %v is violated": happens(func(s *statement, step, _ *view.Step) bool {
 			return hasEvent(step, func(e *view.Event) bool {
-				return e.Kind == view.Violated && e.Subject.(*view.Violation).Property == s.args[0]
+				return e.Kind == view.Violated && e.Violation().Property == s.args[0]
 			})
 		}),
 	}

@@ -80,7 +80,7 @@ func startsElection(e *view.Event) bool {
 	return e.Kind == view.Raft && strings.Contains(e.Reason.String(), "is starting a new election")
 }
 
-func isElected(e *view.Event) bool { return e.Kind == view.RoleChanged && e.Subject == view.Leader }
+func isElected(e *view.Event) bool { return e.Became(view.Leader) }
 
 // propose gives a leader a new entry. A node that serves no clients still takes a change of the members.
 func (b *branch) propose(leader view.NodeID) {

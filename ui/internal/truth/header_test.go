@@ -116,7 +116,7 @@ func violatedProperties(s *statement) int {
 	properties := map[view.Property]bool{}
 	s.lastEvent(func(e *view.Event) bool {
 		if e.Kind == view.Violated {
-			properties[e.Subject.(*view.Violation).Property] = true
+			properties[e.Violation().Property] = true
 		}
 		return false
 	})

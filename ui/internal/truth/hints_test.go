@@ -156,7 +156,7 @@ var goals = map[string]goal{
 
 // answersRead reports whether an event answers the read that a node has got in a step.
 func answersRead(e *view.Event, id view.NodeID, step int) bool {
-	r, _ := e.Subject.(*view.Request)
+	r := e.Request()
 	return e.Kind == view.Acknowledged && r.Kind == view.ReadRequest && r.Node == id && r.Step == step
 }
 

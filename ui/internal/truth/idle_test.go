@@ -72,7 +72,7 @@ func (s *statement) showsReadyOfTick(tick int) bool {
 func (s *statement) keepsReady() bool {
 	newest, _ := s.lastEventOn(view.Took)
 	kept, _ := s.lastEvent(func(e *view.Event) bool {
-		return e.Node == s.id && e.Kind == view.Took && !e.Subject.(*view.Ready).OnlyHeartbeats()
+		return e.Node == s.id && e.Kind == view.Took && !e.Ready().OnlyHeartbeats()
 	})
 	return kept.Index < newest.Index && s.paneShows(fmt.Sprintf("Ready #%d ", kept.Index))
 }

@@ -96,7 +96,7 @@ func (s *statement) hasWorked(id view.NodeID) bool {
 		view.Compared, view.ClockSet, view.DiskSet, view.FsyncBegan, view.TickMissed,
 	}
 	return slices.ContainsFunc(s.step(s.at).Events, func(e view.Event) bool {
-		return e.Node == id && !slices.Contains(outside, e.Kind) && e.Subject != view.StallTimer
+		return e.Node == id && !slices.Contains(outside, e.Kind) && !e.IsTickOf(view.StallTimer)
 	})
 }
 
@@ -207,7 +207,7 @@ func (s *statement) removePeers(peers map[view.NodeID]bool) {
 			if e.Node != s.id || e.Kind != view.ConfigChanged {
 				continue
 			}
-			change, _ := view.DecodeConfChange(e.Subject.(*raftpb.Entry))
+			change, _ := view.DecodeConfChange(e.Entry())
 			for _, c := range change.AsV2().Changes {
 				if c.Type == raftpb.ConfChangeRemoveNode {
 					delete(peers, view.NodeID(c.NodeID))
@@ -295,7 +295,7 @@ func (s *statement) usesChannel() (sends, closes bool) {
 	switch s.asked {
 	case "proposeC":
 		put := eventIn([]*view.Step{step}, s.id, view.Proposed)
-		return put != nil && put.Subject.(*view.Request).Kind == view.PutRequest && !n.WaitsForNil, stop != nil && stop.StopCause() == view.StoppedByUser
+		return put != nil && put.Request().Kind == view.PutRequest && !n.WaitsForNil, stop != nil && stop.StopCause() == view.StoppedByUser
 	case "confChangeC":
 		return s.hasEvents(s.id, view.ConfigProposed), false
 	case "commitC":
@@ -365,7 +365,7 @@ func callsAt(function string, kinds ...view.EventKind) check {
 // requests is callsOn for the request of a client to a node that serves clients.
 func requests(function string, kind view.RequestKind) check {
 	return callsOn(function, func(s *statement, e *view.Event) bool {
-		return e.Kind == view.Proposed && e.Subject.(*view.Request).Kind == kind && !s.subject().WaitsForNil
+		return e.Kind == view.Proposed && e.Request().Kind == kind && !s.subject().WaitsForNil
 	})
 }
 
@@ -462,7 +462,7 @@ func insideCallChecks() checks {
 		"writes the record in the WAL before the snapshot file": savesSnapshot("the WAL's record", recordFirst),
 
 		"advances raft's clock, every 100 ms": callsOn("raftNode.serveChannels", func(_ *statement, e *view.Event) bool {
-			return e.Kind == view.Ticked && e.Subject != view.StallTimer
+			return e.Kind == view.Ticked && !e.IsTickOf(view.StallTimer)
 		}),
 		"takes a snapshot after snapCount entries": callsOn("raftNode.maybeTriggerSnapshot", func(s *statement, e *view.Event) bool {
 			return e.Kind == view.TriggeredSnapshot && s.step(s.at).Stage == view.TriggerSnapshot
@@ -472,7 +472,7 @@ func insideCallChecks() checks {
 		}),
 		"puts the current ConfState into the MsgSnap": callsOn("raftNode.processMessages", func(s *statement, e *view.Event) bool {
 			isSnapshot := func(m *view.Message) bool { return m.Type == raftpb.MsgSnap }
-			return e.Kind == view.Sent && slices.ContainsFunc(e.Subject.(*view.Ready).Messages, isSnapshot) && !s.subject().Broken.Has(rule.SkipSnapshotConfState)
+			return e.Kind == view.Sent && slices.ContainsFunc(e.Ready().Messages, isSnapshot) && !s.subject().Broken.Has(rule.SkipSnapshotConfState)
 		}),
 	}.and(elsewhere("reads a message of another node from the network"))
 }

@@ -85,7 +85,7 @@ func insideVersionChecks() checks {
 			return s.hasEvents(s.id, view.Unreachable, view.SnapshotReported) && slices.Contains(s.rulesBrokenBy(s.id), rule.NoReportSnapshot)
 		}),
 		"is empty, so raft does not learn whether the snapshot has arrived": callsOn("raftNode.ReportSnapshot", func(s *statement, e *view.Event) bool {
-			return e.Kind == view.Omitted && e.Subject == rule.NoReportSnapshot && !s.hasEvents(s.id, view.SnapshotReported)
+			return e.Kind == view.Omitted && e.Rule() == rule.NoReportSnapshot && !s.hasEvents(s.id, view.SnapshotReported)
 		}),
 	}
 }

@@ -37,7 +37,7 @@ func (h *laneHistory) add(step *view.Step) {
 	case step.Kind == view.KindStart, step.Stage.InStart():
 		*h = laneHistory{}
 	case e.Kind == view.Took:
-		h.last = &lastReady{Ready: e.Subject.(*view.Ready), first: step.Step, taken: step.View.Node(step.Node)}
+		h.last = &lastReady{Ready: e.Ready(), first: step.Step, taken: step.View.Node(step.Node)}
 		h.readies = append(h.readies, h.last)
 	case step.Kind == view.KindResponses:
 		h.last = h.readies[e.Index-1]
@@ -80,7 +80,7 @@ func (m *moment) stallOf(id view.NodeID, lane view.Lane) (left int) {
 			case e.Node != id:
 			case e.Kind == view.Stalled:
 				left = max(left, int(e.Count))
-			case e.Kind == view.LaneStalled && e.Subject == lane, e.Kind == view.FsyncBegan && lane == view.AppendLane:
+			case e.Kind == view.LaneStalled && e.Lane() == lane, e.Kind == view.FsyncBegan && lane == view.AppendLane:
 				left = int(e.Count)
 			case e.Kind == view.TickMissed, e.Kind == view.Ticked && !m.step(i-1).View.Node(id).HasDueTick():
 				left = max(left-1, 0)
@@ -172,7 +172,7 @@ func laneStageChecks() checks {
 		"The %s gets a %s.": prediction(func(s *statement) bool {
 			r := s.finishedReady()
 			s.void = r.overtaken
-			queues := func(e view.Event) bool { return e.Kind == view.Queued && e.Subject == s.laneArg(0) }
+			queues := func(e view.Event) bool { return e.Kind == view.Queued && e.Lane() == s.laneArg(0) }
 			return r.stepOf(view.Send) != nil && slices.ContainsFunc(r.stepOf(view.Send).Events, queues)
 		}),
 		"This stage calls WAL.Save with %s and fsyncs, although MustSync is false. raft requires this of a MsgStorageAppend with responses.": savesWAL(true,

@@ -130,7 +130,7 @@ func boxSnapshotChecks() checks {
 	})
 	received := fact(inBox(func(s *statement, n *view.Node) bool {
 		e, _ := s.lastEvent(func(e *view.Event) bool {
-			m, _ := e.Subject.(*view.Message)
+			m := e.Message()
 			return e.Kind == view.Delivered && m.To == n.ID && m.Snapshot != nil && m.Snapshot.Index == s.number(0)
 		})
 		return e != nil

@@ -19,7 +19,7 @@ func (s *statement) clientRowHas(label string, r *view.Request) bool {
 // lastRequestWith returns the newest event of one of the kinds, and its request.
 func (s *statement) lastRequestWith(kinds ...view.EventKind) (*view.Event, *view.Request) {
 	e, _ := s.lastEvent(func(e *view.Event) bool { return slices.Contains(kinds, e.Kind) })
-	return e, e.Subject.(*view.Request)
+	return e, e.Request()
 }
 
 // lastRefusal returns the reason why the newest request was refused at once, and the request. The reason is nil if it was not.
@@ -30,7 +30,7 @@ func (s *statement) lastRefusal() (*say.Text, *view.Request) {
 			if e := eventIn(steps, step.Node, view.Refused); e != nil {
 				r := &view.Request{Node: step.Node}
 				if asked := eventIn(steps, step.Node, view.Proposed); asked != nil {
-					r = asked.Subject.(*view.Request)
+					r = asked.Request()
 				}
 				return e.Reason, r
 			}

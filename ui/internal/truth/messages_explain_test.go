@@ -67,7 +67,7 @@ func messageMeaningChecks() checks {
 			m := s.drawing().message
 			isIt := slices.Equal(s.args, []any{m.From, m.To, m.Snapshot.Term, m.Snapshot.Index, len(m.Snapshot.Data)})
 			e, _ := s.lastEvent(func(e *view.Event) bool {
-				return e.Kind == view.SentByHand && e.Subject.(*view.Message).Snapshot == m.Snapshot
+				return e.Kind == view.SentByHand && e.Message().Snapshot == m.Snapshot
 			})
 			return isIt && e != nil
 		}),

@@ -57,7 +57,7 @@ func speakMessages(m *moment) {
 // until its row is needed.
 func anyMessage(matches func(m *view.Message) bool) check {
 	return fact(func(s *statement) bool {
-		ended, _ := s.lastEvent(func(e *view.Event) bool { m, ok := e.Subject.(*view.Message); return ok && matches(m) })
+		ended, _ := s.lastEvent(func(e *view.Event) bool { m := e.Message(); return m != nil && matches(m) })
 		flies := slices.ContainsFunc(s.v.Messages, func(m view.InFlight) bool { return matches(m.Message) })
 		return flies || ended != nil && s.arrowsHaveEnded()
 	})
@@ -65,11 +65,11 @@ func anyMessage(matches func(m *view.Message) bool) check {
 
 // waitingRequest returns the request with a number, if it was made and has no answer. It returns nil otherwise.
 func (s *statement) waitingRequest(id uint64) (request *view.Request, step int) {
-	e, step := s.lastEvent(func(e *view.Event) bool { r, ok := e.Subject.(*view.Request); return ok && r.ID == id })
+	e, step := s.lastEvent(func(e *view.Event) bool { r := e.Request(); return r != nil && r.ID == id })
 	if e == nil || e.Kind != view.Proposed {
 		return nil, 0
 	}
-	return e.Subject.(*view.Request), step
+	return e.Request(), step
 }
 
 // namesOldestRequest reports whether the first argument names the oldest request, and whether so many others wait.
@@ -118,7 +118,7 @@ func messageListChecks() checks {
 			}
 			b := remember(s.moment, "settled for requests", func() *branch { b := s.branch(); b.do("settle"); return b })
 			return b.happened(func(e *view.Event) bool {
-				return e.Kind == view.Acknowledged && e.Subject.(*view.Request).ID == request.number(1)
+				return e.Kind == view.Acknowledged && e.Request().ID == request.number(1)
 			}) == nil
 		}),
 		": nothing":      fact(func(s *statement) bool { return len(s.v.Messages) == 0 }),

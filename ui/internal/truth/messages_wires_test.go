@@ -57,8 +57,8 @@ func (s *statement) arrowsHaveEnded() bool {
 			return true
 		}
 		e, _ := s.lastEvent(func(e *view.Event) bool {
-			m, isMessage := e.Subject.(*view.Message)
-			if !isMessage || !strings.HasPrefix(m.Type.String(), arrowType.FindString(row)) || !s.joinsLine(row, m.From) {
+			m := e.Message()
+			if m == nil || !strings.HasPrefix(m.Type.String(), arrowType.FindString(row)) || !s.joinsLine(row, m.From) {
 				return false
 			}
 			if cells[tip] == '╳' {

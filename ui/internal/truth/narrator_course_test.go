@@ -202,7 +202,7 @@ func narratorSkippedChangeChecks() checks {
 			if e.Kind != view.ConfigRejected || e.Node != s.nodeID(0) {
 				return false
 			}
-			return spellChange(e.Subject.(*raftpb.Entry)) == s.text(1) && holds(e)
+			return spellChange(e.Entry()) == s.text(1) && holds(e)
 		})
 		return e != nil
 	}

@@ -37,7 +37,7 @@ func tellEvents(m *moment) {
 
 // ofToldMessage checks a sentence about the message of an event.
 func ofToldMessage(holds func(s *statement, m *view.Message) bool) check {
-	return fact(func(s *statement) bool { return holds(s, s.more.(toldEvent).Subject.(*view.Message)) })
+	return fact(func(s *statement) bool { return holds(s, s.more.(toldEvent).Message()) })
 }
 
 func toldMessageChecks() checks {
@@ -110,14 +110,14 @@ func toldStepChecks() checks {
 			return ticked(s) && int(n.ElectionElapsed) == s.int(1) && int(n.ElectionTimeout) == s.int(2)
 		}),
 		"%v has taken a Ready that has only heartbeats or their answers.": fact(func(s *statement) bool {
-			rd := s.more.(toldEvent).Subject.(*view.Ready)
+			rd := s.more.(toldEvent).Ready()
 			return ran(s, view.KindTake, view.NoStage) && every(rd.Messages, isBeat) && len(rd.Entries)+len(rd.CommittedEntries) == 0
 		}),
 		"%v has saved its log up to index %d in the WAL.": ofToldNode(func(s *statement, _, n *view.Node) bool {
 			return ran(s, view.KindStage, view.SaveWAL) && n.Saved() == s.number(1)
 		}),
 		"%v has written its HardState to the WAL.": fact(func(s *statement) bool {
-			return ran(s, view.KindStage, view.SaveWAL) && s.more.(toldEvent).Subject.(*view.Ready).Hard != raftpb.HardState{}
+			return ran(s, view.KindStage, view.SaveWAL) && s.more.(toldEvent).Ready().Hard != raftpb.HardState{}
 		}),
 		"%v has appended up to index %d to MemoryStorage, where raft reads the log.": ofToldNode(func(s *statement, _, n *view.Node) bool {
 			return ran(s, view.KindStage, view.AppendStorage) && (n.Threads != nil || n.Ready == nil || n.Ready.Entries[len(n.Ready.Entries)-1].Index == s.number(1))

@@ -126,7 +126,7 @@ func narratorCoursePredictions() checks {
 		}),
 		"A majority has saved %s, so it is committed. %v must apply it, and answer the client.": prediction(func(s *statement) bool {
 			id := s.waitingPut(0).ID
-			answered := s.future().happened(func(e *view.Event) bool { return e.Kind == view.Acknowledged && e.Subject.(*view.Request).ID == id })
+			answered := s.future().happened(func(e *view.Event) bool { return e.Kind == view.Acknowledged && e.Request().ID == id })
 			return s.is(trial{answered != nil, s.future()}, true)
 		}),
 		"%s is committed: a majority has saved it. %v has applied it. The others apply it when they learn that it is committed.": prediction(func(s *statement) bool {

@@ -10,25 +10,25 @@ import (
 // lastOfRead returns the newest read as its newest event has it, with that event's kind.
 func (s *statement) lastOfRead() (*view.Request, view.EventKind) {
 	asked, _ := s.lastEvent(func(e *view.Event) bool {
-		return e.Kind == view.Proposed && e.Subject.(*view.Request).Kind == view.ReadRequest
+		return e.Kind == view.Proposed && e.Request().Kind == view.ReadRequest
 	})
-	id := asked.Subject.(*view.Request).ID
+	id := asked.Request().ID
 	if answer := s.answerTo(id); answer != nil {
 		return answer, view.Acknowledged
 	}
 	if slices.ContainsFunc(s.v.Requests, func(r *view.Request) bool { return r.ID == id }) {
-		return asked.Subject.(*view.Request), view.Proposed
+		return asked.Request(), view.Proposed
 	}
-	return asked.Subject.(*view.Request), view.Abandoned
+	return asked.Request(), view.Abandoned
 }
 
 // answerTo returns the answer to a request up to the moment, nil for none.
 func (s *statement) answerTo(id uint64) *view.Request {
-	e, _ := s.lastEvent(func(e *view.Event) bool { return e.Kind == view.Acknowledged && e.Subject.(*view.Request).ID == id })
+	e, _ := s.lastEvent(func(e *view.Event) bool { return e.Kind == view.Acknowledged && e.Request().ID == id })
 	if e == nil {
 		return nil
 	}
-	return e.Subject.(*view.Request)
+	return e.Request()
 }
 
 func narratorReadChecks() checks {

@@ -50,7 +50,7 @@ func hadOnlyHeartbeats(s *statement) bool {
 
 func readyTakenIn(step *view.Step) (rd *view.Ready) {
 	if step.Kind == view.KindTake {
-		rd, _ = step.Events[0].Subject.(*view.Ready)
+		rd = step.Events[0].Ready()
 	}
 	return rd
 }

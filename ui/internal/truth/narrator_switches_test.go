@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"go.etcd.io/etcd/raft/v3/raftpb"
-
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/internal/caption/membernews"
@@ -21,7 +19,7 @@ func tellSwitches(m *moment) {
 	const steps = 60
 	for _, matches := range []func(*view.Event) bool{
 		func(e *view.Event) bool { return e.Kind == view.ConfigChanged || e.Kind == view.ConfigRejected },
-		func(e *view.Event) bool { return e.Kind == view.Delivered && e.Subject.(*view.Message).Snapshot != nil },
+		func(e *view.Event) bool { return e.Kind == view.Delivered && e.Message().Snapshot != nil },
 		func(e *view.Event) bool { return e.Kind == view.Crashed },
 	} {
 		if e, at := m.lastEvent(matches); e != nil {
@@ -58,7 +56,7 @@ func (m *moment) loggedConfig(id view.NodeID, upTo int) (quorum, rest string) {
 func (s *statement) lastApplied(id view.NodeID, i int) int {
 	term, index := s.position(i)
 	e, at := s.lastEvent(func(e *view.Event) bool {
-		return e.Kind == view.ConfigChanged && e.Node == id && e.Index == index && e.Subject.(*raftpb.Entry).Term == term
+		return e.Kind == view.ConfigChanged && e.Node == id && e.Index == index && e.Entry().Term == term
 	})
 	if e == nil {
 		return -1
@@ -164,7 +162,7 @@ func hasAppliedOwnRemoval(s *statement) bool {
 	id := s.nodeID(0)
 	return s.anyStep(1, s.at, func(x *view.Step) bool {
 		removes := func(e view.Event) bool {
-			return e.Kind == view.ConfigChanged && e.Node == id && view.DescribeData(e.Subject.(*raftpb.Entry)) == "remove "+id.String()
+			return e.Kind == view.ConfigChanged && e.Node == id && view.DescribeData(e.Entry()) == "remove "+id.String()
 		}
 		return slices.ContainsFunc(x.Events, removes) && x.View.Node(id).Up && !x.View.Node(id).Removed
 	})
@@ -201,7 +199,7 @@ func (m *moment) lastSyncIsForSnapshot(id view.NodeID) bool {
 	if e == nil {
 		return false
 	}
-	rd := e.Subject.(*view.Ready)
+	rd := e.Ready()
 	return rd.Snapshot != nil && !rd.MustSync && m.v.Node(id).Disk.Snapshot == rd.Snapshot.Index
 }
 

@@ -174,7 +174,7 @@ func (s *statement) putWasCommitted(i int) bool {
 
 // sendsMessage reports whether an event is the stage send of a Ready that has a matching message.
 func sendsMessage(e *view.Event, matches func(*view.Message) bool) bool {
-	rd, _ := e.Subject.(*view.Ready)
+	rd := e.Ready()
 	return e.Kind == view.Sent && slices.ContainsFunc(rd.Messages, matches)
 }
 
@@ -381,7 +381,7 @@ func caughtUpWithoutSnapshot(s *statement) bool {
 func (s *statement) snapshotEvent(kind view.EventKind) bool {
 	e, _ := s.lastEvent(func(e *view.Event) bool {
 		index := e.Index
-		if m, ok := e.Subject.(*view.Message); ok && m.Snapshot != nil {
+		if m := e.Message(); m != nil && m.Snapshot != nil {
 			return kind == e.Kind && m.To == s.nodeID(0) && m.Snapshot.Index == s.number(1)
 		}
 		return kind == e.Kind && kind != view.Delivered && e.Node == s.nodeID(0) && index == s.number(1)

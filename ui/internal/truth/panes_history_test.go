@@ -101,7 +101,7 @@ func (s *statement) listsTicks(first frame.Item, row string) bool {
 		if step.MissesTick() {
 			timer = fmt.Sprintf("%v did not tick", n.ID)
 		}
-		if step.Kind != view.KindTick || step.Events[0].Subject != view.StallTimer && !strings.HasPrefix(part, timer) {
+		if step.Kind != view.KindTick || !step.Events[0].IsTickOf(view.StallTimer) && !strings.HasPrefix(part, timer) {
 			return false
 		}
 	}

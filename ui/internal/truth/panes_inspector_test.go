@@ -237,10 +237,10 @@ func inspectedStepChecks() checks {
 	hasMessage := func(s *statement, kinds ...view.EventKind) bool {
 		isIt := func(m *view.Message) bool { return uint64(m.ID) == s.index }
 		return slices.ContainsFunc(s.step(s.int(0)).Events, func(e view.Event) bool {
-			if rd, ok := e.Subject.(*view.Ready); ok {
+			if rd := e.Ready(); rd != nil {
 				return slices.Contains(kinds, e.Kind) && slices.ContainsFunc(rd.Messages, isIt)
 			}
-			return slices.Contains(kinds, e.Kind) && isIt(e.Subject.(*view.Message))
+			return slices.Contains(kinds, e.Kind) && isIt(e.Message())
 		})
 	}
 	return checks{
@@ -308,8 +308,8 @@ func inspectedFileChecks() checks {
 		"%d bytes: %s": fact(func(s *statement) bool {
 			e, _ := s.lastEvent(func(e *view.Event) bool {
 				isIt := func(m *view.Message) bool { return m.Snapshot != nil && len(m.Snapshot.Data) == s.int(0) }
-				rd, ok := e.Subject.(*view.Ready)
-				return ok && slices.ContainsFunc(rd.Messages, isIt) || e.Kind == view.SentByHand && isIt(e.Subject.(*view.Message))
+				rd := e.Ready()
+				return rd != nil && slices.ContainsFunc(rd.Messages, isIt) || e.Kind == view.SentByHand && isIt(e.Message())
 			})
 			return e != nil
 		}),

@@ -181,7 +181,7 @@ func logNoteChecks() checks {
 // hasSnapshotOf reports whether a node has saved or received a snapshot that covers an index.
 func (m *moment) hasSnapshotOf(n *view.Node, index uint64) bool {
 	received, _ := m.lastEvent(func(e *view.Event) bool {
-		return e.Kind == view.Delivered && e.Node == n.ID && e.Subject.(*view.Message).Snapshot != nil && e.Subject.(*view.Message).Snapshot.Index >= index
+		return e.Kind == view.Delivered && e.Node == n.ID && e.Message().Snapshot != nil && e.Message().Snapshot.Index >= index
 	})
 	return n.Disk.Snapshot >= index || received != nil
 }

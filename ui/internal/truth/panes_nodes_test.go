@@ -160,7 +160,7 @@ func boxNoticeChecks() checks {
 // isPlanned reports whether the newest plan of a kind for a node is for the stage in argument 0.
 func (s *statement) isPlanned(kind view.EventKind, n *view.Node) bool {
 	e, _ := s.lastEvent(func(e *view.Event) bool { return e.Kind == kind && e.Node == n.ID })
-	return e.Subject == s.args[0]
+	return e.Stage() == s.args[0]
 }
 
 // runsStageWhileUp reports whether a node runs a stage on the branch before it crashes.
@@ -180,7 +180,7 @@ func (b *branch) runsStageWhileUp(id view.NodeID, stage view.Stage) bool {
 func (m *moment) rulesBrokenBy(id view.NodeID) []rule.Rule {
 	return slices.DeleteFunc(rule.Every.Rules(), func(r rule.Rule) bool {
 		e, _ := m.lastEvent(func(e *view.Event) bool {
-			return (e.Kind == view.RuleBroken || e.Kind == view.RuleObeyed) && e.Subject == r && (e.Node == 0 || e.Node == id)
+			return (e.Kind == view.RuleBroken || e.Kind == view.RuleObeyed) && e.Rule() == r && (e.Node == 0 || e.Node == id)
 		})
 		return e == nil || e.Kind == view.RuleObeyed
 	})

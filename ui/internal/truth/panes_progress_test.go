@@ -168,7 +168,7 @@ func isAnswerTo(m *view.Message, leader *view.Node, member view.NodeID) bool {
 // lastAnswerTo returns the step in which a leader has last received an answer of a member, 0 for none.
 func (m *moment) lastAnswerTo(leader *view.Node, member view.NodeID) int {
 	_, step := m.lastEvent(func(e *view.Event) bool {
-		return e.Kind == view.Delivered && isAnswerTo(e.Subject.(*view.Message), leader, member)
+		return e.Kind == view.Delivered && isAnswerTo(e.Message(), leader, member)
 	})
 	return step
 }

@@ -46,7 +46,7 @@ func (m *moment) requestsUpTo(last int) (all []*view.Request) {
 	for step := 0; step <= last; step++ {
 		for _, e := range m.step(step).Events {
 			if e.Kind == view.Proposed || e.Kind == view.Got {
-				all = append(all, e.Subject.(*view.Request))
+				all = append(all, e.Request())
 			}
 		}
 	}
@@ -55,7 +55,7 @@ func (m *moment) requestsUpTo(last int) (all []*view.Request) {
 
 // endOfRequest returns the event of a kind that has ended a request up to the moment, and its step.
 func (m *moment) endOfRequest(r *view.Request, kind view.EventKind) (*view.Event, int) {
-	return m.lastEvent(func(e *view.Event) bool { return e.Kind == kind && e.Subject.(*view.Request).ID == r.ID })
+	return m.lastEvent(func(e *view.Event) bool { return e.Kind == kind && e.Request().ID == r.ID })
 }
 
 // carriesPut reports whether an entry has the put of a request.
@@ -105,7 +105,7 @@ func (m *moment) getsNoAnswer(r *view.Request) bool {
 	}
 	waits := slices.ContainsFunc(m.v.Requests, func(other *view.Request) bool { return other.ID == r.ID })
 	return !waits || m.untouchedRun().happened(func(e *view.Event) bool {
-		return e.Kind == view.Acknowledged && e.Subject.(*view.Request).ID == r.ID
+		return e.Kind == view.Acknowledged && e.Request().ID == r.ID
 	}) == nil
 }
 
@@ -177,7 +177,7 @@ func operationRowChecks() checks {
 		})),
 		"✓ answered": fact(ofRequest(func(s *statement, r *view.Request) bool {
 			e, _ := s.endOfRequest(r, view.Acknowledged)
-			return s.pane().has("%d %s %v %d ✓ answered: %s ", r.ID, r.Asks(), r.Node, r.Step, e.Subject.(*view.Request).Answer())
+			return s.pane().has("%d %s %v %d ✓ answered: %s ", r.ID, r.Asks(), r.Node, r.Step, e.Request().Answer())
 		})),
 		"✓ got": isGet, ", from the node's own store": isGet,
 		"≠ stale":          fact(ofRequest((*statement).isStale)),
@@ -206,7 +206,7 @@ func operationReasonChecks() checks {
 	}))
 	endsMessage := func(s *statement, holds func(e *view.Event) bool) bool {
 		return slices.ContainsFunc([]view.EventKind{view.Lost, view.Dropped, view.Delivered}, func(kind view.EventKind) bool {
-			e, _ := s.lastEvent(func(e *view.Event) bool { return e.Kind == kind && e.Subject.(*view.Message).ID == s.int(0) })
+			e, _ := s.lastEvent(func(e *view.Event) bool { return e.Kind == kind && e.Message().ID == s.int(0) })
 			return e != nil && holds(e)
 		})
 	}
@@ -222,7 +222,7 @@ func operationReasonChecks() checks {
 		"the put is committed":     fact(ofRequest(func(s *statement, r *view.Request) bool { return s.isPutCommitted(r) })),
 		message: fact(ofRequest(func(s *statement, r *view.Request) bool {
 			return endsMessage(s, func(e *view.Event) bool {
-				m := e.Subject.(*view.Message)
+				m := e.Message()
 				return m.From == s.nodeID(1) && m.To == s.nodeID(2) && carriesPut(&m.Entries[0], r)
 			})
 		})),

@@ -46,7 +46,7 @@ func (m *moment) hasLinearization(last int) bool {
 		e, step := m.endOfRequest(r, view.Acknowledged)
 		switch {
 		case e != nil && step <= last:
-			byKey[r.Key] = append(byKey[r.Key], timedRequest{e.Subject.(*view.Request), step})
+			byKey[r.Key] = append(byKey[r.Key], timedRequest{e.Request(), step})
 		case r.Kind == view.PutRequest && m.step(r.Step).Refusal() == nil:
 			byKey[r.Key] = append(byKey[r.Key], timedRequest{r, math.MaxInt})
 		}

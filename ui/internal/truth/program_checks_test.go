@@ -127,7 +127,7 @@ func traceProgramChecks() checks {
 		"%v took a Ready with read index %d": fact(func(s *statement) bool { return s.hasReadState(s.inStep(view.Took, s.nodeID(0)), s.number(1)) }),
 		"%v has got the request, but no log or Ready has had it yet": fact(func(s *statement) bool {
 			_, step := s.lastEvent(func(e *view.Event) bool {
-				return e.Kind == view.Took && slices.ContainsFunc(e.Subject.(*view.Ready).Messages, s.hasTraced)
+				return e.Kind == view.Took && slices.ContainsFunc(e.Ready().Messages, s.hasTraced)
 			})
 			return s.node(0).Up && s.nodeID(0) == s.id && step < s.traced().Step && len(s.tracedEntries()) == 0
 		}),
@@ -164,7 +164,7 @@ func sharedProgramChecks() checks {
 		}),
 		"answered by %v: %s": fact(func(s *statement) bool {
 			e := s.ofClient(view.Acknowledged)
-			return e.Node == s.nodeID(0) && fmt.Sprint(e.Subject.(*view.Request).Answer()) == s.text(1)
+			return e.Node == s.nodeID(0) && fmt.Sprint(e.Request().Answer()) == s.text(1)
 		}),
 		"it is not answered yet; the client waits for %v": fact((*statement).clientWaits),
 		"%v is in no known log; the log of %s is not known": fact(func(s *statement) bool {

@@ -73,7 +73,7 @@ func diskProgramChecks() checks {
 // lastSavedCommit returns the commit index in the subject's last call of wal.Save with a HardState.
 func (s *statement) lastSavedCommit() uint64 {
 	e, _ := s.lastEvent(func(e *view.Event) bool { return e.Node == s.id && e.Kind == view.SavedWAL && e.SavedHardState() })
-	return e.Subject.(*view.Ready).Hard.Commit
+	return e.Ready().Hard.Commit
 }
 
 // headerProgramChecks has the warnings about a start with two snapshots.
@@ -111,8 +111,8 @@ func crashProgramChecks() checks {
 func staysLostAfter204(s *statement) bool {
 	r, b := s.args[0].(*view.Request), s.branch()
 	answer, _ := s.lastEvent(func(e *view.Event) bool {
-		put, isPut := e.Subject.(*view.Request)
-		return e.Kind == view.Answered && isPut && put.ID == r.ID
+		put := e.Request()
+		return e.Kind == view.Answered && put != nil && put.ID == r.ID
 	})
 	b.do("heal")
 	for _, n := range s.v.Nodes {

@@ -165,7 +165,7 @@ func screenProgramChecks() checks {
 		"open the call": fact(marksTheRightLines), // each code pane has this text
 		"linearizability: no read was answered up to step %d": fact(func(s *statement) bool {
 			answersRead := func(e view.Event) bool {
-				return e.Kind == view.Acknowledged && e.Subject.(*view.Request).Kind == view.ReadRequest
+				return e.Kind == view.Acknowledged && e.Request().Kind == view.ReadRequest
 			}
 			return !s.anyStep(0, s.int(0), func(step *view.Step) bool { return slices.ContainsFunc(step.Events, answersRead) })
 		}),

@@ -76,7 +76,7 @@ func whyThreadChecks() checks {
 // lastTakenHas reports whether a Ready that the subject has taken since its start has a content.
 func (s *statement) lastTakenHas(has func(rd *view.Ready) bool) bool {
 	e, _ := s.lastEvent(func(e *view.Event) bool {
-		return e.Node == s.id && (e.Kind == view.Started || e.Kind == view.Took && has(e.Subject.(*view.Ready)))
+		return e.Node == s.id && (e.Kind == view.Started || e.Kind == view.Took && has(e.Ready()))
 	})
 	return e.Kind == view.Took
 }

@@ -1,7 +1,6 @@
 package truth
 
 import (
-	"fmt"
 	"slices"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -19,7 +18,7 @@ func (m *moment) queuedReads(leader view.NodeID, term uint64) (ids []string) {
 			return false
 		}
 		if e.Kind == view.ReadIndexed {
-			ids = slices.Insert(ids, 0, fmt.Sprint(e.Subject))
+			ids = slices.Insert(ids, 0, e.ReadContext())
 		}
 		return isElected(e)
 	})
@@ -29,7 +28,7 @@ func (m *moment) queuedReads(leader view.NodeID, term uint64) (ids []string) {
 // confirmations counts how often a leader has confirmed a read in its term.
 func (m *moment) confirmations(leader *view.Node, context string) (times int) {
 	m.lastEvent(func(e *view.Event) bool {
-		if e.Kind == view.ReadConfirmed && e.Node == leader.ID && e.Term == leader.Term && fmt.Sprint(e.Subject) == context {
+		if e.Kind == view.ReadConfirmed && e.Node == leader.ID && e.Term == leader.Term && e.ReadContext() == context {
 			times++
 		}
 		return false
@@ -74,7 +73,7 @@ func (m *moment) hasAcknowledged(leader *view.Node, id view.NodeID, context stri
 		counts, since = func(a *view.Message) bool { return readCount(a) >= numbers[skip] }, 0
 	}
 	_, step := m.lastEvent(func(e *view.Event) bool {
-		a, _ := e.Subject.(*view.Message)
+		a := e.Message()
 		isAnswer := e.Kind == view.Delivered && a.Type == raftpb.MsgHeartbeatResp && a.From == id
 		return isAnswer && a.To == leader.ID && a.Term == leader.Term && counts(a)
 	})

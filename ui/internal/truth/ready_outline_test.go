@@ -17,7 +17,7 @@ func (s *statement) takenNext() *view.Ready {
 		}
 		b.do("first 1 stage %d", s.id)
 		if e := b.happened(func(e *view.Event) bool { return e.Kind == view.Took }); e != nil {
-			return e.Subject.(*view.Ready)
+			return e.Ready()
 		}
 		return nil
 	})
@@ -67,7 +67,7 @@ func TestTheOutlineIsTheReadyThatIsTakenNext(t *testing.T) {
 			if took == nil {
 				continue
 			}
-			n, rd := r.lab.Step(at-1).View.Node(step.Node), took.Subject.(*view.Ready)
+			n, rd := r.lab.Step(at-1).View.Node(step.Node), took.Ready()
 			got, want := outlinedOf(n.Outline(), n.Waiting.Messages.Groups(), n.Waiting.Reads), outlinedOf(rd, rd.MessageGroups(), len(rd.ReadStates))
 			if got != want {
 				t.Fatalf("seed %d, step %d: the outline is\n%+v, but the Ready is\n%+v", seed, at, got, want)

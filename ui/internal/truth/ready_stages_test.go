@@ -145,7 +145,7 @@ func stagePlanChecks() checks {
 				return s.namesData(e.Count, !raft.IsEmptyHardState(s.lastReady().Hard))
 			}),
 		"This stage gives these messages to the network: %s. ": stageDoes(view.Send, view.Sent, func(s *statement, _ *view.Step, e *view.Event) bool {
-			sent := e.Subject.(*view.Ready).Messages
+			sent := e.Ready().Messages
 			return every(sent, func(m *view.Message) bool {
 				return strings.Contains(s.text(0), m.Type.String()+" →") && slices.Contains(s.nodeIDs(0), m.To)
 			})
@@ -176,7 +176,7 @@ func stagePlanChecks() checks {
 		"This stage calls RawNode.ApplyConfChange for %s. The node uses the new configuration from now on.": stageDoes(view.Publish, view.ConfigChanged, namesSubject),
 		"This stage skips %s, because the configuration does not allow this change.":                        stageDoes(view.Publish, view.ConfigRejected, namesSubject),
 		"This stage skips %s: the node does not call RawNode.ApplyConfChange.": stageDoes(view.Publish, view.Omitted,
-			func(_ *statement, _ *view.Step, e *view.Event) bool { return e.Subject == rule.DropConfChangeApply }),
+			func(_ *statement, _ *view.Step, e *view.Event) bool { return e.Rule() == rule.DropConfChangeApply }),
 
 		"This stage calls MemoryStorage.CreateSnapshot with the data of the store, and saves the snapshot with Snapshotter.SaveSnap and WAL.SaveSnapshot. If it then calls MemoryStorage.Compact, it spares the last %s for slow followers.": stageDoes(
 			view.TriggerSnapshot, view.TriggeredSnapshot, func(s *statement, step *view.Step, e *view.Event) bool {
@@ -213,7 +213,7 @@ func removesItself(s *statement) bool {
 
 // namesSubject reports whether the first argument is the entry of an event.
 func namesSubject(s *statement, _ *view.Step, e *view.Event) bool {
-	entry := e.Subject.(*raftpb.Entry)
+	entry := e.Entry()
 	return s.text(0) == positionOfEntry(entry)+" "+spellChange(entry)
 }
 

@@ -168,7 +168,7 @@ func (s *statement) lastReady() *lastReady {
 			case step.Kind == view.KindStart:
 				return r
 			case step.Kind == view.KindTake:
-				r.Ready, _ = step.Events[0].Subject.(*view.Ready)
+				r.Ready = step.Events[0].Ready()
 				return r
 			case step.Kind == view.KindStage:
 				r.steps = slices.Insert(r.steps, 0, step)
@@ -321,7 +321,7 @@ func (s *statement) hardBefore() (hs raftpb.HardState) {
 			}
 		}
 		if e := eventIn([]*view.Step{step}, s.id, view.Took); e != nil {
-			if rd := e.Subject.(*view.Ready); rd.Async && !raft.IsEmptyHardState(rd.Hard) {
+			if rd := e.Ready(); rd.Async && !raft.IsEmptyHardState(rd.Hard) {
 				hs = rd.Hard
 			}
 		}

@@ -50,7 +50,7 @@ func (all storages) start(n *view.Node) {
 
 // save follows the Ready of a step as MemoryStorage would, and returns the entries that it loses.
 func (all storages) save(s *view.Step) (replaced []raftpb.Entry) {
-	rd := s.Events[0].Subject.(*view.Ready)
+	rd := s.Events[0].Ready()
 	if rd.Snapshot != nil {
 		all[s.Node] = nil
 	}
@@ -205,7 +205,7 @@ func checkUnfoldedTable(t *testing.T, r *run, takes []take) {
 				cells[c] = strings.TrimSpace(string(row[starts[c]:starts[c+1]]))
 			}
 		}
-		o, rd := k.node.Outline(), k.step.Events[0].Subject.(*view.Ready)
+		o, rd := k.node.Outline(), k.step.Events[0].Ready()
 		areTrue := []bool{
 			isHardStateCell(cells[0], k), findEntriesFault(cells[1], o.Entries, k.replaced) == "", findMessagesFault(cells[2], rd.Messages, rd.PeerResponses()) == "",
 			findEntriesFault(cells[3], o.CommittedEntries, nil) == "", findSnapshotFault(cells[4], rd.Snapshot) == "",

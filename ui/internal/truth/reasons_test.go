@@ -26,7 +26,7 @@ func sayAllReasons(m *moment) {
 			about := topic{asked: "the event " + e.Kind.String(), id: e.Node, more: at}
 			switch e.Kind {
 			case view.Rejected:
-				m.listen(about, func() { _ = e.Subject.(*view.Rejection).Sentence().String() })
+				m.listen(about, func() { _ = e.Rejection().Sentence().String() })
 			case view.VoteIgnored:
 				m.listen(about, func() { _ = e.String() })
 			case view.SteppedDown:
@@ -143,7 +143,7 @@ func ofFate(holds func(s *statement, id int) bool) check {
 
 // endsIn reports whether a step has an event of one of the kinds about the message with a number.
 func (s *statement) endsIn(step, id int, kinds ...view.EventKind) bool {
-	return hasEvent(s.step(step), func(e *view.Event) bool { return slices.Contains(kinds, e.Kind) && e.Subject.(*view.Message).ID == id })
+	return hasEvent(s.step(step), func(e *view.Event) bool { return slices.Contains(kinds, e.Kind) && e.Message().ID == id })
 }
 
 func hasInFlight(v *view.View, id int) bool {

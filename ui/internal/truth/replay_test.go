@@ -156,11 +156,11 @@ func troubleReplayChecks() checks {
 	return checks{
 		"the get of step %d was stale: %v had applied %d/%d before its restart, and has not applied it again yet": fact(func(s *statement) bool {
 			id, index := s.nodeID(1), s.number(3)
-			get := s.rewound(s.int(0)).inStep(view.Got, id).Subject.(*view.Request)
+			get := s.rewound(s.int(0)).inStep(view.Got, id).Request()
 			put, _ := s.rewound(s.int(0)).lastEvent(func(e *view.Event) bool {
-				return e.Kind == view.Acknowledged && e.Term == s.number(2) && e.Index == index && e.Subject.(*view.Request).Key == get.Key
+				return e.Kind == view.Acknowledged && e.Term == s.number(2) && e.Index == index && e.Request().Key == get.Key
 			})
-			isOtherValue := !get.Found || get.Value != put.Subject.(*view.Request).Value
+			isOtherValue := !get.Found || get.Value != put.Request().Value
 			return isOtherValue && s.lastStartOf(id).rebuilds(index) && s.node(1).Applied < index
 		}),
 		"the store of %v was only in memory, and Config.Applied is 0, so the committed entries come again": fact(func(s *statement) bool {

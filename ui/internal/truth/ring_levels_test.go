@@ -308,7 +308,7 @@ func (p ringPicture) countEndedRows() (count int) {
 func (p ringPicture) countEndedSince(first int) (count int) {
 	for step := first + 1; step <= p.at; step++ {
 		for _, e := range p.f.Step(step).Events {
-			if _, ok := e.Subject.(*view.Message); ok && (e.Kind == view.Lost || e.Kind == view.Dropped || e.Kind == view.Delivered) {
+			if e.Message() != nil && (e.Kind == view.Lost || e.Kind == view.Dropped || e.Kind == view.Delivered) {
 				count++
 			}
 		}
@@ -351,8 +351,8 @@ func (p ringPicture) mayOmitClients() bool {
 	isFull := strings.TrimSpace(p.row(p.plan.List, p.plan.List.H-1)) != ""
 	for step := p.at + 1; step < p.lab.Len(); step++ {
 		for _, e := range p.step(step).Events {
-			r, ok := e.Subject.(*view.Request)
-			if ok && e.Kind == view.Acknowledged && slices.ContainsFunc(p.v.Requests, func(open *view.Request) bool { return open.ID == r.ID && !open.NoWait }) {
+			r := e.Request()
+			if r != nil && e.Kind == view.Acknowledged && slices.ContainsFunc(p.v.Requests, func(open *view.Request) bool { return open.ID == r.ID && !open.NoWait }) {
 				return false
 			}
 		}

@@ -78,9 +78,9 @@ func (p ringPicture) takeListed(unlisted *[]view.InFlight, link view.Link, row [
 	}
 	if fate := row[5]; fate != "" && row[6] == "" {
 		e, _ := p.lastEvent(func(e *view.Event) bool {
-			m, isMessage := e.Subject.(*view.Message)
+			m := e.Message()
 			hasFate := e.Kind == view.Delivered && fate == "arrived" || (e.Kind == view.Lost || e.Kind == view.Dropped) && fate != "arrived"
-			return isMessage && hasFate && matches(m)
+			return m != nil && hasFate && matches(m)
 		})
 		return e != nil
 	}
@@ -285,8 +285,8 @@ func (p ringPicture) clientFaults() (all []string) {
 		isTrue := slices.ContainsFunc(p.v.Requests, isIt)
 		if row[2] != "waits for" {
 			answer, _ := p.lastEvent(func(e *view.Event) bool {
-				r, ok := e.Subject.(*view.Request)
-				return ok && e.Kind == view.Acknowledged && isIt(r)
+				r := e.Request()
+				return r != nil && e.Kind == view.Acknowledged && isIt(r)
 			})
 			isTrue = answer != nil
 		}

@@ -89,7 +89,7 @@ func ringChecks() checks {
 		"ring": wholePicture, "%v's snapshot at %d: voters %s": fact(hasVotersOfSnapshot),
 		"%s is committed, not applied on %v": fact(isUnappliedOnNode),
 		"client got 204": fact(func(s *statement) bool {
-			e, _ := s.lastEvent(func(e *view.Event) bool { return e.Kind == view.Proposed && e.Subject.(*view.Request).NoWait })
+			e, _ := s.lastEvent(func(e *view.Event) bool { return e.Kind == view.Proposed && e.Request().NoWait })
 			return e != nil
 		}),
 		"partition %s":                 fact(namesTrueSides),

@@ -81,9 +81,9 @@ func (m *moment) keepsCommit(id view.NodeID, step int, index uint64) bool {
 func sentIn(e *view.Event) []*view.Message {
 	switch e.Kind {
 	case view.Sent:
-		return e.Subject.(*view.Ready).Messages
+		return e.Ready().Messages
 	case view.SentByHand:
-		return []*view.Message{e.Subject.(*view.Message)}
+		return []*view.Message{e.Message()}
 	}
 	return nil
 }

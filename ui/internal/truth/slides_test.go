@@ -93,7 +93,7 @@ func speakPlainRing(m *moment) {
 // hasMessage reports whether a message of one of some types matches, which is in flight or has ended.
 func (s *statement) hasMessage(matches func(*view.Message) bool, types ...raftpb.MessageType) bool {
 	isIt := func(m *view.Message) bool { return slices.Contains(types, m.Type) && matches(m) }
-	ended, _ := s.lastEvent(func(e *view.Event) bool { m, ok := e.Subject.(*view.Message); return ok && isIt(m) })
+	ended, _ := s.lastEvent(func(e *view.Event) bool { m := e.Message(); return m != nil && isIt(m) })
 	return ended != nil || slices.ContainsFunc(s.v.Messages, func(m view.InFlight) bool { return isIt(m.Message) })
 }
 

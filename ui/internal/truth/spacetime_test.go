@@ -65,8 +65,8 @@ func (r diagramRow) withoutLabels() diagramRow {
 // isOnlyTermOfMessage reports whether a message has had the term of a statement, and no mark of the diagram has its words.
 func (s *statement) isOnlyTermOfMessage() bool {
 	sent, _ := s.lastEvent(func(e *view.Event) bool {
-		m, isMessage := e.Subject.(*view.Message)
-		return isMessage && m.Term == s.number(0)
+		m := e.Message()
+		return m != nil && m.Term == s.number(0)
 	})
 	return sent != nil && every(s.diagramRows(), func(r diagramRow) bool { return len(r.withoutLabels().lanesBeside(s.String())) == 0 })
 }
@@ -80,8 +80,8 @@ func labelsArrow(word string, matches func(m *view.Message, index uint64) bool) 
 			return every(label.FindAllStringSubmatch(r.text, -1), func(found []string) bool {
 				index, _ := strconv.ParseUint(found[1], 10, 64)
 				ends := func(e *view.Event) bool {
-					m, ok := e.Subject.(*view.Message)
-					return ok && slices.Contains([]view.EventKind{view.Delivered, view.Lost, view.Dropped}, e.Kind) && matches(m, index)
+					m := e.Message()
+					return m != nil && slices.Contains([]view.EventKind{view.Delivered, view.Lost, view.Dropped}, e.Kind) && matches(m, index)
 				}
 				flies := func(f view.InFlight) bool { return matches(f.Message, index) }
 				return s.anyStep(r.first, r.last, func(step *view.Step) bool { return hasEvent(step, ends) }) ||
@@ -94,10 +94,10 @@ func labelsArrow(word string, matches func(m *view.Message, index uint64) bool) 
 func spaceTimeMarkChecks() checks {
 	term := func(s *statement, e *view.Event) bool { return e.Term == s.number(0) }
 	index := func(s *statement, e *view.Event) bool { return e.Index == s.number(0) }
-	lane := func(s *statement, e *view.Event) bool { return fmt.Sprint(e.Subject.(view.Lane).Title()) == s.text(0) }
+	lane := func(s *statement, e *view.Event) bool { return fmt.Sprint(e.Lane().Title()) == s.text(0) }
 	peer := func(s *statement, e *view.Event) bool { return e.Peer == s.nodeID(0) }
 	return checks{
-		"leads term %d": marksEvent(func(s *statement, e *view.Event) bool { return e.Subject == view.Leader && term(s, e) }, view.RoleChanged),
+		"leads term %d": marksEvent(func(s *statement, e *view.Event) bool { return e.Became(view.Leader) && term(s, e) }, view.RoleChanged),
 		"term %d": fact(func(s *statement) bool { // the speaker "crash" judges it as a part of a Crashed event
 			hasTerm := func(m *view.Message, term uint64) bool { return m.Term == term }
 			isTrue := marksEvent(term, view.TermChanged).holds(s) || s.isOnlyTermOfMessage()
@@ -114,7 +114,7 @@ func spaceTimeMarkChecks() checks {
 		"stopped":     marksEvent(nil, view.Stopped),
 		"refused":     marksEvent(nil, view.Refused),
 		"applied %s": marksEvent(func(s *statement, e *view.Event) bool {
-			return say.English(view.SayData(e.Subject.(*raftpb.Entry))) == s.text(0)
+			return say.English(view.SayData(e.Entry())) == s.text(0)
 		}, view.ConfigChanged),
 		"next: %s": fact(func(s *statement) bool {
 			return slices.ContainsFunc(s.v.Nodes, func(n *view.Node) bool { return n.Stage == s.args[0] })
@@ -188,8 +188,8 @@ func spaceTimePanelChecks() checks {
 	endsWith := func(kinds ...view.EventKind) check {
 		return fact(func(s *statement) bool {
 			return slices.ContainsFunc(s.step(s.int(0)).Events, func(e view.Event) bool {
-				m, ok := e.Subject.(*view.Message)
-				return ok && m.ID == s.drawing().message.ID && slices.Contains(kinds, e.Kind)
+				m := e.Message()
+				return m != nil && m.ID == s.drawing().message.ID && slices.Contains(kinds, e.Kind)
 			})
 		})
 	}

@@ -103,7 +103,7 @@ func (m *moment) isInFsync(id view.NodeID) bool {
 	s := &statement{moment: m}
 	e, began := s.lastEvent(func(e *view.Event) bool { return e.Kind == view.FsyncBegan && e.Node == id })
 	return e != nil && !s.anyStep(began+1, m.at, func(x *view.Step) bool {
-		return x.Kind == view.KindStage && x.Node == id && e.Subject == x.Stage || !x.View.Node(id).Up
+		return x.Kind == view.KindStage && x.Node == id && e.Stage() == x.Stage || !x.View.Node(id).Up
 	})
 }
 
@@ -158,7 +158,7 @@ func spentInSnapshot(s *statement) bool {
 	for at := heard; at < s.election().Step; at++ {
 		if step := s.step(at); step.MissesTick() && step.Node == id && s.rewound(at).isInFsync(id) {
 			began, _ := (&statement{moment: s.rewound(at)}).lastEvent(func(e *view.Event) bool { return e.Kind == view.FsyncBegan && e.Node == id })
-			if began.Subject == view.TriggerSnapshot {
+			if began.Stage() == view.TriggerSnapshot {
 				turns++
 			}
 		}

@@ -52,7 +52,7 @@ func passedReadies(onlyHeartbeats bool) check {
 		for at := s.more.(int) + 1; at < s.at; at++ {
 			if e := eventIn([]*view.Step{s.step(at)}, s.step(at).Node, view.Took); e != nil {
 				left--
-				if onlyHeartbeats && !every(e.Subject.(*view.Ready).Messages, isBeat) {
+				if onlyHeartbeats && !every(e.Ready().Messages, isBeat) {
 					return false
 				}
 			}

@@ -69,7 +69,7 @@ func (s *statement) eventsOf(kind view.EventKind) (all []view.Event) {
 // violationOfRow returns the first violation of the property in whose row the statement is, nil for none.
 func (s *statement) violationOfRow() *view.Violation {
 	for _, e := range s.eventsOf(view.Violated) {
-		if v := e.Subject.(*view.Violation); v.Property == s.after("  %v").args[0] {
+		if v := e.Violation(); v.Property == s.after("  %v").args[0] {
 			return v
 		}
 	}
@@ -132,7 +132,7 @@ func summaryChecks() checks {
 		"violated: %s": fact(func(s *statement) bool {
 			var found []view.Property
 			for _, e := range s.eventsOf(view.Violated) {
-				if p := e.Subject.(*view.Violation).Property; !slices.Contains(found, p) {
+				if p := e.Violation().Property; !slices.Contains(found, p) {
 					found = append(found, p)
 				}
 			}

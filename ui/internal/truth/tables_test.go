@@ -212,7 +212,7 @@ func (s *statement) cellOf(row *copyRow, id view.NodeID, event *view.Event, e *t
 	var fills bool
 	switch event.Kind {
 	case view.SavedWAL:
-		cell, fills = &row.saved, event.Count > 0 && slices.ContainsFunc(event.Subject.(*view.Ready).Entries, is)
+		cell, fills = &row.saved, event.Count > 0 && slices.ContainsFunc(event.Ready().Entries, is)
 		if !event.Synced {
 			note = ", no fsync"
 		}
@@ -221,7 +221,7 @@ func (s *statement) cellOf(row *copyRow, id view.NodeID, event *view.Event, e *t
 	case view.CommitAdvanced:
 		cell, fills = &row.committed, s.former(id).Commit < e.Index && e.Index <= event.Index && s.hasCopy(s.v.Node(id), e)
 	case view.Applied, view.ConfigChanged:
-		cell, fills = &row.applied, is(*event.Subject.(*raftpb.Entry))
+		cell, fills = &row.applied, is(*event.Entry())
 	case view.AppliedSnapshot:
 		cell, fills, note = &row.applied, event.Index >= e.Index && s.tracedWasCommitted(e.Term, e.Index), ", in a snapshot"
 	}

@@ -26,7 +26,7 @@ func (s *statement) wentDownInTick(id view.NodeID) bool {
 
 func (s *statement) endsStallInTick(id view.NodeID) bool {
 	return s.v.Node(id).StalledTicks == 0 && s.inTick(func(e *view.Event, _ *view.Node) bool {
-		return e.Kind == view.Ticked && e.Node == id && e.Subject == view.StallTimer && e.Count == e.Bytes
+		return e.Kind == view.Ticked && e.Node == id && e.IsTickOf(view.StallTimer) && e.Count == e.Bytes
 	})
 }
 
@@ -59,7 +59,7 @@ func tickLifeChecks() checks {
 		}),
 		"%v has applied %s.": fact(func(s *statement) bool {
 			return s.inTick(func(e *view.Event, _ *view.Node) bool {
-				entry, _ := e.Subject.(*raftpb.Entry)
+				entry := e.Entry()
 				return e.Kind == view.ConfigChanged && e.Node == s.nodeID(0) && entry.Index == indexesIn(s.text(1)).First
 			})
 		}),

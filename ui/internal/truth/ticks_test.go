@@ -94,7 +94,7 @@ func (s *statement) tickHas(id view.NodeID, kind view.EventKind) bool {
 // tickDelivers reports whether the tick delivers a matching message to a node.
 func (s *statement) tickDelivers(to view.NodeID, matches func(m *view.Message, was *view.Node) bool) bool {
 	return s.inTick(func(e *view.Event, was *view.Node) bool {
-		m, _ := e.Subject.(*view.Message)
+		m := e.Message()
 		return e.Kind == view.Delivered && m.To == to && matches(m, was)
 	})
 }
@@ -102,7 +102,7 @@ func (s *statement) tickDelivers(to view.NodeID, matches func(m *view.Message, w
 // tickFinds reports whether the raft of a node has ticked in a matching state.
 func (s *statement) tickFinds(id view.NodeID, matches func(was *view.Node) bool) bool {
 	return s.inTick(func(e *view.Event, was *view.Node) bool {
-		return e.Kind == view.Ticked && e.Node == id && e.Subject != view.StallTimer && matches(was)
+		return e.Kind == view.Ticked && e.Node == id && !e.IsTickOf(view.StallTimer) && matches(was)
 	})
 }
 
@@ -154,14 +154,14 @@ func tickElectionChecks() checks {
 		"%v has started an election for term %d.": fact(func(s *statement) bool {
 			n := s.node(0)
 			return n.Vote == n.ID && s.inTick(func(e *view.Event, _ *view.Node) bool {
-				return e.Node == n.ID && e.Term == s.number(1) && (e.Subject == view.Candidate || e.Kind == view.TermChanged)
+				return e.Node == n.ID && e.Term == s.number(1) && (e.Became(view.Candidate) || e.Kind == view.TermChanged)
 			})
 		}),
 		"%v has started a pre-vote.": fact(func(s *statement) bool { return s.node(0).Role == view.PreCandidate }),
 		"The pre-vote of %v has failed: it got no majority, and stays in term %d.": prediction(func(s *statement) bool {
 			n, b := s.node(0), s.branch()
 			b.settle()
-			goesOn := b.happened(func(e *view.Event) bool { return e.Node == n.ID && e.Subject == view.Candidate })
+			goesOn := b.happened(func(e *view.Event) bool { return e.Node == n.ID && e.Became(view.Candidate) })
 			if n.Role == view.Follower {
 				end := s.endOfCampaign(n.ID).Message
 				return n.Term == s.number(1) && end != nil && end.Type == raftpb.MsgPreVoteResp && end.Reject
@@ -275,7 +275,7 @@ func tickRoutineChecks() checks {
 		"The heartbeats of %v to %s were lost.": fact(func(s *statement) bool {
 			return every(s.nodeIDs(1), func(to view.NodeID) bool {
 				return s.inTick(func(e *view.Event, _ *view.Node) bool {
-					m, _ := e.Subject.(*view.Message)
+					m := e.Message()
 					return (e.Kind == view.Lost || e.Kind == view.Dropped) && isHeartbeatOf(s.nodeID(0), m) && m.To == to
 				})
 			})

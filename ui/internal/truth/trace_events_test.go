@@ -173,11 +173,11 @@ func readEventChecks() checks {
 // getsRead returns the last step in which a node got a read from its client or in a MsgReadIndex, 0 for none.
 func (m *moment) getsRead(id view.NodeID, context string) int {
 	_, step := m.lastEvent(func(e *view.Event) bool {
-		switch subject := e.Subject.(type) {
-		case *view.Request:
-			return e.Node == id && e.Kind == view.Proposed && fmt.Sprint(subject.ID) == context
-		case *view.Message:
-			return e.Node == id && e.Kind == view.Delivered && subject.Type == raftpb.MsgReadIndex && string(subject.Entries[0].Data) == context
+		if r := e.Request(); r != nil {
+			return e.Node == id && e.Kind == view.Proposed && fmt.Sprint(r.ID) == context
+		}
+		if message := e.Message(); message != nil {
+			return e.Node == id && e.Kind == view.Delivered && message.Type == raftpb.MsgReadIndex && string(message.Entries[0].Data) == context
 		}
 		return false
 	})
@@ -188,7 +188,7 @@ func (m *moment) getsRead(id view.NodeID, context string) int {
 func (m *moment) nextReady(id view.NodeID) *view.Ready {
 	for step := m.at + 1; step < m.lab.Len() && m.step(step).View.Node(id).Up; step++ {
 		if e := m.rewound(step).inStep(view.Took, id); e != nil {
-			return e.Subject.(*view.Ready)
+			return e.Ready()
 		}
 	}
 	return nil
@@ -365,7 +365,7 @@ func abandonChecks() checks {
 		"#%d %v->%v %v was lost: %s": fact(func(s *statement) bool {
 			return slices.ContainsFunc(s.step(s.at).Events, func(e view.Event) bool {
 				ends := e.Kind == view.Lost || e.Kind == view.Dropped || e.Kind == view.Ignored
-				return ends && e.Subject.(*view.Message).ID == s.int(0)
+				return ends && e.Message().ID == s.int(0)
 			}) || (s.refusesStranger() || s.dropsReadSilently()) && s.received().ID == s.int(0)
 		}),
 		"%v ignored it": fact(func(s *statement) bool {

@@ -36,7 +36,7 @@ func tracePutOutcomeChecks() checks {
 			term, index := s.position(0)
 			commits := func(b *branch) bool {
 				return b.happened(func(e *view.Event) bool {
-					entry, _ := e.Subject.(*raftpb.Entry)
+					entry := e.Entry()
 					return e.Kind == view.Applied && entry.Term == term && entry.Index == index && e.Index <= b.view().Node(e.Node).Commit
 				}) != nil
 			}
@@ -96,7 +96,7 @@ func (s *statement) isOnItsWay() bool {
 	b := s.futures()[0]
 	s.void = b.overtaken()
 	return b.happened(func(e *view.Event) bool {
-		return e.Kind == view.Took && slices.ContainsFunc(e.Subject.(*view.Ready).Messages, carries)
+		return e.Kind == view.Took && slices.ContainsFunc(e.Ready().Messages, carries)
 	}) != nil
 }
 
@@ -114,7 +114,7 @@ func hasNotSavedRemoval(s *statement) bool {
 		_, taken := s.rewound(step).lastEvent(func(took *view.Event) bool {
 			return took.Kind == view.Took && took.Node == e.Node && took.Index == number
 		})
-		if e.Subject.(*view.Ready).Entries[0].Index <= index && !s.holds(s.step(taken).View.Node(e.Node), 0) {
+		if e.Ready().Entries[0].Index <= index && !s.holds(s.step(taken).View.Node(e.Node), 0) {
 			return false
 		}
 	}
@@ -208,7 +208,7 @@ func traceReadChecks() checks {
 			})
 		}),
 		"%v received #%d, the answer of %v to a heartbeat for read request %s": fact(func(s *statement) bool {
-			m := s.inStep(view.Delivered, s.nodeID(0)).Subject.(*view.Message)
+			m := s.inStep(view.Delivered, s.nodeID(0)).Message()
 			return m.ID == s.int(1) && m.Type == raftpb.MsgHeartbeatResp && m.From == s.nodeID(2) && s.readOf(m) == s.text(3)
 		}),
 		"%s; %v sent it in step %d, before the client asked": fact(func(s *statement) bool {
@@ -255,7 +255,7 @@ func (s *statement) hasReadState(e *view.Event, index uint64) bool {
 	if e.Kind != view.Took {
 		return false
 	}
-	for _, state := range e.Subject.(*view.Ready).ReadStates {
+	for _, state := range e.Ready().ReadStates {
 		if string(state.RequestCtx) == fmt.Sprint(s.traced().ID) && (index == 0 || state.Index == index) {
 			return true
 		}
@@ -266,7 +266,7 @@ func (s *statement) hasReadState(e *view.Event, index uint64) bool {
 // lastRead returns a node's newest event of some kinds about a read, and its step. raftEventChecks judges these events.
 func (m *moment) lastRead(id view.NodeID, context string, kinds ...view.EventKind) (*view.Event, int) {
 	return m.lastEvent(func(e *view.Event) bool {
-		return e.Node == id && slices.Contains(kinds, e.Kind) && fmt.Sprint(e.Subject) == context
+		return e.Node == id && slices.Contains(kinds, e.Kind) && e.ReadContext() == context
 	})
 }
 
@@ -298,9 +298,9 @@ func traceReadOutcomeChecks() checks {
 		"it was answered, but the answer is stale: request %d had been acknowledged before, and has put another value": fact(func(s *statement) bool {
 			read, _ := s.lastEvent(s.isAbout(view.Acknowledged))
 			put, at := s.lastEvent(func(e *view.Event) bool {
-				return e.Kind == view.Acknowledged && e.Subject.(*view.Request).ID == s.number(0)
+				return e.Kind == view.Acknowledged && e.Request().ID == s.number(0)
 			})
-			asked, written := read.Subject.(*view.Request), put.Subject.(*view.Request)
+			asked, written := read.Request(), put.Request()
 			return at < asked.Step && written.Key == asked.Key && written.Value != asked.Value
 		}),
 		"it was not answered, and will not be": prediction(func(s *statement) bool {

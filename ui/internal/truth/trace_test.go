@@ -30,7 +30,7 @@ func speakTrace(m *moment) {
 	var requests []*view.Request
 	m.lastEvent(func(e *view.Event) bool {
 		if e.Kind == view.Proposed {
-			requests = append(requests, e.Subject.(*view.Request))
+			requests = append(requests, e.Request())
 		}
 		return len(requests) == tracedRequests
 	})
@@ -90,7 +90,7 @@ func (m *moment) endsInStep(id view.NodeID) bool { return isUp(m.former(id)) && 
 // sentInStep returns the messages that a node has sent in the step of the moment.
 func (m *moment) sentInStep(id view.NodeID) []*view.Message {
 	if e := m.inStep(view.Sent, id); e != nil {
-		return e.Subject.(*view.Ready).Messages
+		return e.Ready().Messages
 	}
 	return nil
 }
@@ -98,8 +98,8 @@ func (m *moment) sentInStep(id view.NodeID) []*view.Message {
 // isAbout returns a function that reports whether an event has a kind, and is about the traced request.
 func (s *statement) isAbout(kind view.EventKind) func(e *view.Event) bool {
 	return func(e *view.Event) bool {
-		r, ok := e.Subject.(*view.Request)
-		return ok && e.Kind == kind && r.ID == s.traced().ID
+		r := e.Request()
+		return r != nil && e.Kind == kind && r.ID == s.traced().ID
 	}
 }
 
@@ -197,7 +197,7 @@ func traceClientChecks() checks {
 		}),
 		"acknowledged: %v applied %d/%d": fact(func(s *statement) bool {
 			return s.ofClient(view.Acknowledged).Node == s.nodeID(0) && slices.ContainsFunc(s.step(s.at).Events, func(e view.Event) bool {
-				entry, _ := e.Subject.(*raftpb.Entry)
+				entry := e.Entry()
 				return e.Kind == view.Applied && s.isTracedPut(entry) && entry.Term == s.number(1) && entry.Index == s.number(2)
 			})
 		}),
@@ -216,7 +216,7 @@ func traceClientChecks() checks {
 // otherPuts returns the IDs of the other puts of the traced key, oldest first.
 func (s *statement) otherPuts() (ids []string) {
 	s.lastEvent(func(e *view.Event) bool {
-		r, _ := e.Subject.(*view.Request)
+		r := e.Request()
 		if e.Kind == view.Proposed && r.Kind == view.PutRequest && r.Key == s.traced().Key && r.ID != s.traced().ID {
 			ids = slices.Insert(ids, 0, fmt.Sprint(r.ID))
 		}
@@ -240,7 +240,7 @@ func traceRouteChecks() checks {
 	ends := func(kind view.EventKind) check {
 		return fact(func(s *statement) bool {
 			return slices.ContainsFunc(s.step(s.at).Events, func(e view.Event) bool {
-				m, _ := e.Subject.(*view.Message)
+				m := e.Message()
 				return e.Kind == kind && m.ID == s.int(0) && s.hasTraced(m)
 			})
 		})
@@ -257,13 +257,13 @@ func traceRouteChecks() checks {
 		"lost: %v went down before it sent its message": fact(func(s *statement) bool {
 			_, got := s.lastEvent(func(e *view.Event) bool { return e.Node == s.nodeID(0) && s.getsTraced(e) })
 			_, sent := s.lastEvent(func(e *view.Event) bool {
-				return e.Node == s.nodeID(0) && e.Kind == view.Sent && slices.ContainsFunc(e.Subject.(*view.Ready).Messages, s.hasTraced)
+				return e.Node == s.nodeID(0) && e.Kind == view.Sent && slices.ContainsFunc(e.Ready().Messages, s.hasTraced)
 			})
 			// A node that got two copies can send the first one after it got the second.
 			return s.endsInStep(s.nodeID(0)) && got > 0 && (sent < got || s.former(s.nodeID(0)).ReadyWaiting || s.former(s.nodeID(0)).Ready != nil)
 		}),
 		"lost: the Ready loop of %v does not send #%d %v": fact(func(s *statement) bool {
-			rd := s.inStep(view.Took, s.nodeID(0)).Subject.(*view.Ready)
+			rd := s.inStep(view.Took, s.nodeID(0)).Ready()
 			return !slices.Contains(rd.Plan, view.Send) && slices.ContainsFunc(rd.Messages, func(m *view.Message) bool { return m.ID == s.int(1) && s.hasTraced(m) })
 		}),
 	}
@@ -272,7 +272,7 @@ func traceRouteChecks() checks {
 // getsTraced reports whether an event gives the traced request to its node.
 func (s *statement) getsTraced(e *view.Event) bool {
 	isChange := s.traced().ID == 0 && e.Kind == view.ConfigProposed
-	return isChange || s.isAbout(view.Proposed)(e) || e.Kind == view.Delivered && s.hasTraced(e.Subject.(*view.Message))
+	return isChange || s.isAbout(view.Proposed)(e) || e.Kind == view.Delivered && s.hasTraced(e.Message())
 }
 
 // traceLogChecks has the checks of what happens to the entry of a put in one step.
@@ -339,7 +339,7 @@ func restartsBefore(indexOf func(*view.Node) uint64) check {
 func (s *statement) lastSave(id view.NodeID) *view.Event {
 	term, index := s.position(1)
 	for step := s.at - 1; s.holds(s.step(step).View.Node(id), 1); step-- {
-		if e := s.rewound(step).inStep(view.SavedWAL, id); e != nil && hasPosition(e.Subject.(*view.Ready).Entries, term, index) {
+		if e := s.rewound(step).inStep(view.SavedWAL, id); e != nil && hasPosition(e.Ready().Entries, term, index) {
 			return e
 		}
 	}

@@ -37,7 +37,7 @@ func askForTrouble(m *moment) {
 	m.askAboutRequests()
 	m.ask(topic{asked: "trace change"})
 	if e, _ := m.lastEvent(func(e *view.Event) bool { return e.Kind == view.Proposed }); e != nil {
-		r := e.Subject.(*view.Request)
+		r := e.Request()
 		m.ask(topic{asked: fmt.Sprintf("trace %s %d", r.Key, r.ID)})
 	}
 	for _, n := range m.v.Nodes {
@@ -83,7 +83,7 @@ func troubleFaultChecks() checks {
 		}),
 		"leader %v sends %v no entries, because it has not called ReportSnapshot (%v)": general("Progress.IsPaused", func(s *statement) bool {
 			e, _ := s.lastEvent(func(e *view.Event) bool {
-				return e.Node == s.nodeID(0) && e.Peer == s.nodeID(1) && (e.Kind == view.SnapshotReported || e.Subject == rule.NoReportSnapshot)
+				return e.Node == s.nodeID(0) && e.Peer == s.nodeID(1) && (e.Kind == view.SnapshotReported || e.Rule() == rule.NoReportSnapshot)
 			})
 			return e.Kind == view.Omitted && progressOf(s.node(0), s.nodeID(1)).State == view.StateSnapshot
 		}),
@@ -109,7 +109,7 @@ func troubleMessageChecks() checks {
 	}
 	ended := func(kind view.EventKind) check {
 		return fact(func(s *statement) bool {
-			return hasEvent(s.step(s.int(4)), func(e *view.Event) bool { return e.Kind == kind && names(s, e.Subject.(*view.Message)) })
+			return hasEvent(s.step(s.int(4)), func(e *view.Event) bool { return e.Kind == kind && names(s, e.Message()) })
 		})
 	}
 	return checks{

@@ -87,7 +87,7 @@ func sendsRefusal(step *view.Step) bool {
 // wasLost reports whether a matching message was lost or dropped for the reason in argument i.
 func (s *statement) wasLost(i int, matches func(*view.Message) bool) bool {
 	e, _ := s.lastEvent(func(e *view.Event) bool {
-		m, _ := e.Subject.(*view.Message)
+		m := e.Message()
 		return m != nil && matches(m) && (e.Kind == view.Dropped && s.text(i) == "it was dropped" || e.Kind == view.Lost && pastTense.Replace(e.Reason.String()) == s.text(i))
 	})
 	return e != nil
@@ -133,7 +133,7 @@ func whyVoteChecks() checks {
 		"refused its vote in step %d: %s": declined(true), "gave no answer in step %d: %s": declined(false),
 		"did not vote for it": fact(func(s *statement) bool {
 			e, _ := s.lastEvent(func(e *view.Event) bool {
-				m, _ := e.Subject.(*view.Message)
+				m := e.Message()
 				return e.Kind == view.Delivered && m.From == s.rowNode() && m.To == s.request().from && m.Reject
 			})
 			return e != nil
@@ -229,8 +229,8 @@ func (s *statement) timedOut(ticks int) bool {
 
 // resetsTimer reports whether raft resets the election timer with an event.
 func resetsTimer(e *view.Event) bool {
-	m, _ := e.Subject.(*view.Message)
-	return e.Kind == view.Started || e.Kind == view.TermChanged || e.Kind == view.RoleChanged && e.Subject != view.PreCandidate ||
+	m := e.Message()
+	return e.Kind == view.Started || e.Kind == view.TermChanged || e.Kind == view.RoleChanged && !e.Became(view.PreCandidate) ||
 		e.Kind == view.Delivered && replicates(m)
 }
 
@@ -346,7 +346,7 @@ func (s *statement) silenceBegan() int {
 	n := s.starter()
 	step, ticks := s.election().View.Step, 0
 	for ; ticks < int(n.ElectionElapsed) && step > 0; step-- {
-		if before := s.step(step - 1); before.Kind == view.KindTick && !before.MissesTick() && before.Node == n.ID && before.Events[0].Subject != view.StallTimer {
+		if before := s.step(step - 1); before.Kind == view.KindTick && !before.MissesTick() && before.Node == n.ID && !before.Events[0].IsTickOf(view.StallTimer) {
 			ticks++
 		}
 	}
@@ -361,7 +361,7 @@ func (s *statement) duringSilence(lead view.NodeID, matches func(e *view.Event, 
 func (s *statement) countBetween(from int, lead view.NodeID, matches func(e *view.Event, m *view.Message) bool) (n int) {
 	for step := from; step < s.election().View.Step; step++ {
 		n += count(s.step(step).Events, func(e view.Event) bool {
-			m, _ := e.Subject.(*view.Message)
+			m := e.Message()
 			return m != nil && m.From == lead && m.To == s.request().from && replicates(m) && matches(&e, m)
 		})
 	}
@@ -408,7 +408,7 @@ func whyUnsentChecks() checks {
 	sentNone := func(s *statement) bool {
 		return !s.anyStep(s.silenceBegan(), s.election().View.Step, func(x *view.Step) bool {
 			return x.Node == s.nodeID(0) && hasEvent(x, func(e *view.Event) bool {
-				return e.Kind == view.Sent && slices.ContainsFunc(e.Subject.(*view.Ready).Messages, func(m *view.Message) bool {
+				return e.Kind == view.Sent && slices.ContainsFunc(e.Ready().Messages, func(m *view.Message) bool {
 					return m.To == s.request().from && m.Type == raftpb.MsgHeartbeat
 				})
 			})
@@ -435,7 +435,7 @@ func whyUnsentChecks() checks {
 		"%v had been stalled for %d ticks of the election timeout, and had sent nothing in them": fact(func(s *statement) bool {
 			stalled := func(from int) (ticks int) {
 				for step := from; step < s.election().View.Step; step++ {
-					ticks += count(s.step(step).Events, func(e view.Event) bool { return e.Node == s.nodeID(0) && e.Subject == view.StallTimer })
+					ticks += count(s.step(step).Events, func(e view.Event) bool { return e.Node == s.nodeID(0) && e.IsTickOf(view.StallTimer) })
 				}
 				return ticks
 			}

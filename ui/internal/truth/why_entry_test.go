@@ -186,7 +186,7 @@ func (s *statement) nextReadyOf(n *view.Node) *view.Ready {
 		}
 		b.do("ready %d", n.ID)
 		if e := b.happened(func(e *view.Event) bool { return e.Kind == view.Took && e.Node == n.ID }); e != nil {
-			return e.Subject.(*view.Ready)
+			return e.Ready()
 		}
 		return nil
 	})
@@ -221,10 +221,10 @@ func isInNoReady(s *statement, n *view.Node) bool {
 func isSkippedForGood(s *statement, n *view.Node) bool {
 	takesIt := func(e *view.Event) bool {
 		return e.Kind == view.Took && e.Node == n.ID &&
-			slices.ContainsFunc(e.Subject.(*view.Ready).CommittedEntries, func(entry raftpb.Entry) bool { return entry.Index == s.index })
+			slices.ContainsFunc(e.Ready().CommittedEntries, func(entry raftpb.Entry) bool { return entry.Index == s.index })
 	}
 	last, _ := s.lastEvent(takesIt)
-	return last != nil && last.Subject.(*view.Ready).Number == s.int(1) && s.future().happened(takesIt) == nil
+	return last != nil && last.Ready().Number == s.int(1) && s.future().happened(takesIt) == nil
 }
 
 func whyApplicationChecks() checks {

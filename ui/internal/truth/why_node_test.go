@@ -164,7 +164,7 @@ func whyReplicationChecks() checks {
 			return e.Kind == view.SnapshotReported && e.Peer == s.id
 		}),
 		"%v rejected a MsgApp in %s: %s": began(1, func(s *statement, e *view.Event) bool {
-			return e.Kind == view.Delivered && e.Peer == s.id && e.Subject.(*view.Message).Reject
+			return e.Kind == view.Delivered && e.Peer == s.id && e.Message().Reject
 		}),
 	}.and(whyProbeChecks())
 }

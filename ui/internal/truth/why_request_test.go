@@ -18,7 +18,7 @@ func init() {
 		checks: checks{
 			"%v is violated": fact(func(s *statement) bool {
 				e, _ := s.lastEvent(func(e *view.Event) bool {
-					return e.Kind == view.Violated && e.Subject.(*view.Violation).Property == s.args[0]
+					return e.Kind == view.Violated && e.Violation().Property == s.args[0]
 				})
 				return e != nil
 			}),
@@ -32,7 +32,7 @@ func init() {
 }
 
 func isRequest(e *view.Event, kind view.RequestKind) bool {
-	return e.Kind == view.Proposed && e.Subject.(*view.Request).Kind == kind
+	return e.Kind == view.Proposed && e.Request().Kind == kind
 }
 
 func (m *moment) askAboutRequests() {
@@ -46,7 +46,7 @@ func (m *moment) askAboutLast(question string, kind view.RequestKind) {
 	if e == nil {
 		return
 	}
-	r := e.Subject.(*view.Request)
+	r := e.Request()
 	story, err := trace.Of(m.lab.History, r.Key, r.ID, m.at)
 	if err != nil {
 		panic(err)
@@ -75,7 +75,7 @@ func holderIn(answer string) (id view.NodeID) {
 func answersResent(s *statement, step *view.Step) bool {
 	old := s.traced()
 	return hasEvent(step, func(e *view.Event) bool {
-		r, _ := e.Subject.(*view.Request)
+		r := e.Request()
 		if e.Kind != view.Acknowledged || r.Step <= s.at {
 			return false
 		}

@@ -126,7 +126,7 @@ func whyWaitChecks() checks {
 // dropsOutgoing reports whether a step applies the change at an index, after which an outgoing voter is no member.
 func (s *statement) dropsOutgoing(step *view.Step, index uint64, id view.NodeID) bool {
 	return hasEvent(step, func(e *view.Event) bool {
-		applies := e.Kind == view.ConfigChanged && e.Subject.(*raftpb.Entry).Index == index
+		applies := e.Kind == view.ConfigChanged && e.Entry().Index == index
 		return applies && slices.Contains(s.before(step, e.Node).Config.Outgoing, id) && !step.View.Node(e.Node).Config.Has(id)
 	})
 }

@@ -1,4 +1,4 @@
-// Package keyaction has the IDs of the screen's actions. Their rows are in ui/screen/keys_table.go.
+// Package keyaction has the IDs of the screen's actions. Their rows are in ui/screen/input_keys_table.go.
 package keyaction
 
 import (

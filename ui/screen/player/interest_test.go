@@ -13,7 +13,7 @@ import (
 var (
 	tick    = view.Step{Kind: view.KindTick}
 	crash   = view.Step{Kind: view.KindControl, Events: []view.Event{view.CrashedEvent(1, false, 0)}}
-	request = view.Step{Kind: view.KindRequest, Events: []view.Event{{Kind: view.Proposed, Subject: &view.Request{}}}}
+	request = view.Step{Kind: view.KindRequest, Events: []view.Event{view.Event{Kind: view.Proposed}.About(&view.Request{})}}
 )
 
 // reader returns a passage that has some steps from 1 on, between two ticks.
@@ -23,7 +23,7 @@ func reader(steps ...view.Step) func(int) *view.Step {
 }
 
 func delivery(m view.Message) view.Step {
-	return view.Step{Kind: view.KindDeliver, Node: 1, Message: &m, Events: []view.Event{{Kind: view.Delivered, Subject: &m}}}
+	return view.Step{Kind: view.KindDeliver, Node: 1, Message: &m, Events: []view.Event{view.Event{Kind: view.Delivered}.About(&m)}}
 }
 
 // on returns a step of n1, with the state of that node after it.

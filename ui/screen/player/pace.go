@@ -234,7 +234,7 @@ func timeoutIsNear(n *view.Node) bool {
 // interestOfStage returns the interest of a step in which a node takes a Ready, or runs one of its stages.
 func (about Subject) interestOfStage(before, s *view.Step) interest {
 	rd := readyOf(before, s)
-	sends := slices.ContainsFunc(s.Events, func(e view.Event) bool { return e.Kind == view.Sent && e.Count > 0 })
+	sends := slices.ContainsFunc(s.Events, func(e view.Event) bool { return e.MessageCount() > 0 })
 	beats := rd != nil && rd.OnlyHeartbeats()
 	switch {
 	case beats && sends:

@@ -93,7 +93,7 @@ func sentIn(v *viewer.Viewer, message, at int) int {
 // Sends reports whether a step has sent a message, or has created it as a duplicate of another one.
 func Sends(s *view.Step, message int) bool {
 	return slices.ContainsFunc(s.Events, func(e view.Event) bool {
-		return e.Kind == view.Duplicated && int(e.Count) == message ||
+		return e.Kind == view.Duplicated && e.CopyID() == message ||
 			slices.ContainsFunc(e.SentMessages(), func(msg *view.Message) bool { return msg.ID == message })
 	})
 }

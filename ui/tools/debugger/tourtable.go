@@ -111,7 +111,7 @@ var lineTours = []lineTour{{
 }}
 
 func adviseOwnPut(m *screen.Model) string {
-	if screen.ServesCurl(m) {
+	if screen.ServesCurl(&m.State) {
 		return m.F("Put a key with %s, or with curl in another terminal; :save FILE keeps both.", m.Keys.Of(keyaction.Put))
 	}
 	return m.F("Press %s to put a key yourself, and %s for its lines.", m.Keys.Of(keyaction.Put), m.Keys.Of(keyaction.NextLine))

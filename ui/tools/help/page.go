@@ -110,7 +110,7 @@ func (h *helpPage) row(parts frame.Line, column int, text string) {
 
 // key adds a row for a key. label is the key as the screen shows it, and line the command that it runs.
 func (h *helpPage) key(m *screen.Model, b *screen.Binding, label, line string) {
-	text := b.Texts(m)
+	text := b.Texts(&m.State)
 	h.words[len(h.lines)] = strings.Join([]string{text.Does, m.Keys.KeyText(text.Does), string(b.Synonyms), m.Say(b.Synonyms)}, " ")
 	h.row(frame.Line{{At: 0, Style: paint.Key, Text: label}, {At: helpCommand, Style: paint.Command, Text: line}},
 		helpText, m.Keys.KeyText(cmp.Or(text.More, text.Does)))
@@ -182,9 +182,9 @@ func (h *helpPage) addNow(m *screen.Model) {
 			h.row(frame.Line{{At: 0, Style: paint.Key, Text: hint.Key}}, helpText, hint.Does)
 			continue
 		}
-		line := b.Texts(m).Line
+		line := b.Texts(&m.State).Line
 		if hint.Target != "" {
-			line = screen.LineFor(&m.Viewer, strings.Replace(line, screen.NodeTarget, " "+m.Viewer.View().Word(b.Node(m)), 1))
+			line = screen.LineFor(&m.Viewer, strings.Replace(line, screen.NodeTarget, " "+m.Viewer.View().Word(b.Node(&m.State)), 1))
 		}
 		h.key(m, b, hint.Key, line)
 	}
@@ -214,7 +214,7 @@ func (h *helpPage) addKeys(m *screen.Model) {
 	h.text(m.Say(m.Mode().Traits().Past))
 	group := say.Word("")
 	for i, b := range m.Keys.Rows() {
-		if b.Impossible(m) || b.Group == group && b.Label == m.Keys.Rows()[i-1].Label && b.Does == m.Keys.Rows()[i-1].Does {
+		if b.Impossible(&m.State) || b.Group == group && b.Label == m.Keys.Rows()[i-1].Label && b.Does == m.Keys.Rows()[i-1].Does {
 			continue // several keys with the same text, such as 1 … 9, have one row
 		}
 		if screen.InPage && (b.ID == keyaction.Suspend || b.ID == keyaction.QuitAnywhere) {
@@ -227,7 +227,7 @@ func (h *helpPage) addKeys(m *screen.Model) {
 				h.listTopic("  " + m.Say(group))
 			}
 		}
-		h.key(m, &b, m.Keys.Charset.Keys(b.Label), b.Texts(m).Line)
+		h.key(m, &b, m.Keys.Charset.Keys(b.Label), b.Texts(&m.State).Line)
 	}
 }
 

@@ -208,11 +208,11 @@ func (h *homeScreen) Content(m *screen.Model) *frame.Home {
 	if screen.InPage {
 		about = m.T("Three real nodes of etcd's raft run in this page. Watch them elect a leader, save, replicate and commit. Then break them, and see what happens.")
 	}
-	if hint := screen.ThemeHint(m); hint != "" {
+	if hint := screen.ThemeHint(&m.State); hint != "" {
 		about += "\n" + hint
 	}
 	if m.Home.Rescued > 0 {
-		about += "\n\n" + subject.Sentences(screen.SayRescued(m, m.Home.Rescued), m.F("Press %s for the list.", screen.RescuedKey))
+		about += "\n\n" + subject.Sentences(screen.SayRescued(&m.State, m.Home.Rescued), m.F("Press %s for the list.", screen.RescuedKey))
 	}
 	shown := &frame.Home{
 		About: about, Picture: homePicture(m),

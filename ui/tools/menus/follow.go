@@ -80,7 +80,7 @@ func subjects(f *frame.Frame, t frame.Item) (node view.NodeID, keys []string, ki
 	case frame.Event:
 		e := &f.Step(t.Step).Events[t.Number]
 		node, keys, kind = e.Node, filter.Keys(e), filter.KindName(e)
-		if m, ok := e.Subject.(*view.Message); ok {
+		if m := e.Message(); m != nil {
 			message = m.ID
 		}
 		if isRow := t.Node != 0; isRow { // all Readies are events of one kind
@@ -90,11 +90,11 @@ func subjects(f *frame.Frame, t frame.Item) (node view.NodeID, keys []string, ki
 		message = int(t.Number)
 		if i := slices.IndexFunc(f.View().Messages, func(m view.InFlight) bool { return m.ID == message }); i >= 0 {
 			m := f.View().Messages[i].Message
-			kind, keys = m.Type.String(), filter.Keys(&view.Event{Kind: view.Delivered, Subject: m})
+			kind, keys = m.Type.String(), filter.Keys(new(view.Event{Kind: view.Delivered}.About(m)))
 		}
 	case frame.Entry:
 		if n := f.View().Node(t.Node); n != nil && n.Log.Entry(t.Number) != nil {
-			keys = filter.Keys(&view.Event{Kind: view.Applied, Subject: n.Log.Entry(t.Number)})
+			keys = filter.Keys(new(view.Event{Kind: view.Applied}.About(n.Log.Entry(t.Number))))
 		}
 	case frame.Key:
 		keys = []string{t.Name}

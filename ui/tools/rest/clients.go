@@ -244,7 +244,7 @@ func (m *labMember) request(ctx context.Context, name string, args command.Args,
 		return nil, err
 	}
 	for _, e := range out.Lab.Step(out.First).Events {
-		if r, ok := e.Subject.(*view.Request); ok && slices.Contains(takesRequest, e.Kind) {
+		if r := e.Request(); r != nil && slices.Contains(takesRequest, e.Kind) {
 			if wait {
 				return m.await(ctx, out, r.ID, unanswered)
 			}
@@ -321,9 +321,9 @@ func (m *labMember) await(ctx context.Context, out cmdrunner.Outcome, id uint64,
 func findAnswer(lab *cluster.Lab, from int, id uint64) (answer *view.Request, err error) {
 	lab.Kept().Walk(from, func(_ int, events []view.Event) bool {
 		for _, e := range events {
-			r, ok := e.Subject.(*view.Request)
+			r := e.Request()
 			switch {
-			case !ok || r.ID != id:
+			case r == nil || r.ID != id:
 			case e.Kind == view.Acknowledged:
 				answer = r
 			case e.Kind == view.Abandoned:
@@ -379,7 +379,7 @@ func announceRequest(m *screen.Model, method string, out screen.Outcome) {
 		return
 	}
 	text := m.F("A %s has arrived over HTTP.", method)
-	switch value := out.ReadValue(m); {
+	switch value := out.ReadValue(&m.State); {
 	case value != "":
 		text = m.F("A %s has arrived over HTTP: %s.", method, value)
 	case !m.Viewer.Playing():

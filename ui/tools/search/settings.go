@@ -142,7 +142,7 @@ func openWhatIfAt(m *screen.Model, dial int) {
 // setting without one, it lets the user complete a command "rerun". It reports whether the line was of this kind.
 func opensSettings(m *screen.Model, line command.Line) bool {
 	words := strings.FieldsFunc(strings.ToLower(line.Text), func(r rune) bool { return r == ' ' || r == '=' })
-	if len(words) == 0 || line.Spec != nil || m.Keys.Row(keyaction.FreshCluster).Impossible(m) {
+	if len(words) == 0 || line.Spec != nil || m.Keys.Row(keyaction.FreshCluster).Impossible(&m.State) {
 		return false
 	}
 	isBare := slices.Contains([]string{"set", "settings"}, words[0])

@@ -132,14 +132,14 @@ func actionOf(steps []*view.Step, power map[view.NodeID]bool) (a Action, ok bool
 	case s.Kind == view.KindNetwork:
 		a = Action{Verb: command.Find(verbs[e.Kind]), Message: s.Message}
 		if e.Kind == view.Delayed {
-			a.ticks = max(1, int(e.Count)-s.Tick)
+			a.ticks = max(1, e.DueTick()-s.Tick)
 		}
 		return a, a.Verb != nil
 	case s.Kind == view.KindTick:
 		a = LineAction("tick %d", s.Node)
 		n := s.View.Node(s.Node)
-		a.Campaigns = n.Role != view.Follower && n.ElectionElapsed == 0 && e.Subject == view.ElectionTimer
-		return a, e.Subject != view.StallTimer && !s.MissesTick()
+		a.Campaigns = n.Role != view.Follower && n.ElectionElapsed == 0 && e.IsTickOf(view.ElectionTimer)
+		return a, !e.IsTickOf(view.StallTimer) && !s.MissesTick()
 	case e.Kind == view.Crashed && power[s.Node]:
 		return LineAction("crash %d power", s.Node), true
 	}
@@ -173,7 +173,7 @@ func losses(s *view.Step) (drops []Action) {
 		if e.Kind != view.Lost || s.Kind != view.KindStage {
 			continue
 		}
-		m := e.Subject.(*view.Message)
+		m := e.Message()
 		if to := s.View.Node(m.To); to != nil && to.Up && s.Links.Between(e.Node, m.To) == nil {
 			drops = append(drops, Action{Verb: command.Find("drop"), Message: m})
 		}

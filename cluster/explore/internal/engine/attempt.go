@@ -179,7 +179,7 @@ func (t *Attempt[F]) SingleActions(all bool) (actions []Action) {
 		}
 		actions, pending = append(actions, split(pending, power)...), nil
 		switch s := t.Lab.Step(d.Begin); {
-		case s.Events[0].Kind == view.Armed && !s.Events[0].Subject.(view.Stage).InStart():
+		case s.Events[0].Kind == view.Armed && !s.Events[0].Stage().InStart():
 			power[s.Node] = Arg[bool](d.Line, "power")
 		case !isPlan(d.Line, s):
 			actions = append(actions, d.Action)

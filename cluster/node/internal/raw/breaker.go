@@ -43,7 +43,8 @@ func (b *Breaker) state() view.Node {
 }
 
 func (b *Breaker) report(r rule.Rule, e view.Event, what *say.Text) {
-	e.Kind, e.Subject, e.Reason = view.Deviated, r, what
+	e.Kind, e.Reason = view.Deviated, what
+	e.SetSubject(r)
 	b.Report(e)
 }
 

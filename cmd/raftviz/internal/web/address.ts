@@ -1,4 +1,4 @@
-// The browser's address, title and history follow what is open: see ui/screen/browser_history.go.
+// The browser's address, title and history follow what is open: see ui/screen/input_browser_history.go.
 import { isFigure } from "./surroundings";
 import type { Input, Place } from "./protocol";
 

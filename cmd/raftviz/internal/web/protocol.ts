@@ -3,13 +3,13 @@
 /** Place identifies a screen of the program, or the home screen that covers it. */
 export type Place = { screen: number; atHome: boolean };
 
-/** Input goes to Go: see ui/screen/browser_js.go. The text of "open" has paths that are separated by NUL, and that of "visit" a fragment. */
+/** Input goes to Go: see ui/screen/screens_page_js.go. The text of "open" has paths that are separated by NUL, and that of "visit" a fragment. */
 export type Input =
   | { kind: "keys" | "button" | "open" | "start" | "doubtful-download"; text: string }
   | { kind: "visit"; text: string; place?: Place }
   | { kind: "display"; cols: number; rows: number; theme: string; motion: boolean; touch: boolean };
 
-/** Button is a button of a touch screen: see ui/screen/touch.go. */
+/** Button is a button of a touch screen: see ui/screen/input_touch.go. */
 export type Button = { name: string; label: string };
 
 export type Chosen = { path: string; file: File };
@@ -23,7 +23,7 @@ export interface Program {
   run(code: WebAssembly.Module, ...args: string[]): Promise<string>;
 }
 
-/** Actions is what the worker and ui/screen/browser_js.go call. An error in one of them ends the program. */
+/** Actions is what the worker and package ui/screen call. An error in one of them ends the program. */
 export interface Actions {
   show(id: string, text?: string): void;
   showPlace(place: Place, fragment: string, title: string, isNew: boolean): void;

@@ -45,7 +45,7 @@ for (const name of Object.keys(node.fs)) {
 }
 Object.assign(node.fs, { constants: fs.constants, writeSync });
 Object.assign(node.process, { cwd: () => "/" });
-Object.assign(globalThis, { page, pause, inputs }); // for ui/screen/browser_js.go
+Object.assign(globalThis, { page, pause, inputs }); // for ui/screen/input_browser_js.go
 Error.stackTraceLimit = 0; // Go ignores the stacks of file errors, which are slow to record
 onunhandledrejection = (event) => reportError(event.reason);
 

@@ -99,7 +99,7 @@ func skippedIn(s *view.Step) *say.Text {
 
 // SaySkipped returns the sentence for a ConfigRejected event of a step, nil if its entry cannot be decoded.
 func SaySkipped(s *view.Step, e *view.Event) *say.Text {
-	skipped := e.Subject.(*raftpb.Entry)
+	skipped := e.Entry()
 	cc, err := view.DecodeConfChange(skipped)
 	if err != nil {
 		return nil

@@ -31,7 +31,7 @@ func findSwitch(before *view.View, s *view.Step) (sw configSwitch, ok bool) {
 	}
 	for i := range s.Events {
 		if e := &s.Events[i]; e.Kind == view.ConfigChanged {
-			sw.change, _ = e.Subject.(*raftpb.Entry)
+			sw.change = e.Entry()
 		}
 	}
 	if sw.change == nil {
@@ -58,7 +58,7 @@ func hasSameVoters(a, b *view.Config) bool {
 // quorum says whom a configuration counts: "2 of n1 n2 n3".
 func quorum(c *view.Config) *say.Text {
 	half := func(voters []view.NodeID) *say.Text {
-		return say.New("%d of %s", len(voters)/2+1, say.Join(voters, " "))
+		return say.New("%d of %s", view.Quorum(len(voters)), say.Join(voters, " "))
 	}
 	if c.Joint() {
 		return say.New("%s and %s", half(c.Outgoing), half(c.Voters))

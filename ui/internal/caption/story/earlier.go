@@ -60,9 +60,9 @@ func (c caption) replaced() *say.Text {
 	if e == nil || len(c.Entries) == 0 {
 		return nil
 	}
-	lost := c.last([]raftpb.Entry{*e.Subject.(*raftpb.Entry)})
-	if e.Count > 0 {
-		return say.New("%v overwrites %s and %d more, because the leader has an entry of term %d there.", e.Node, lost, e.Count, e.Term)
+	lost := c.last([]raftpb.Entry{*e.Entry()})
+	if e.RemovedEntryCount() > 0 {
+		return say.New("%v overwrites %s and %d more, because the leader has an entry of term %d there.", e.Node, lost, e.RemovedEntryCount(), e.Term)
 	}
 	return say.New("%v overwrites %s, because the leader has an entry of term %d there.", e.Node, lost, e.Term)
 }

@@ -86,7 +86,7 @@ func (t *teller) votes(candidate *view.Node) *say.Text {
 				has++
 			}
 		}
-		count := say.New("%v has %d of the %d votes that it needs.", id, has, len(voters)/2+1)
+		count := say.New("%v has %d of the %d votes that it needs.", id, has, view.Quorum(len(voters)))
 		unheard := t.first(func(n *view.Node) bool {
 			_, answered := answers[n.ID]
 			return !answered && n.Term == candidate.Term && n.Vote == id && slices.Contains(voters, n.ID)
@@ -120,8 +120,8 @@ func (t *teller) campaign(candidate *view.Node) (began *view.Step, answers map[v
 			if e.Node == candidate.ID && e.CountsOwnVote() {
 				answers[candidate.ID] = true
 			}
-			m, ok := e.Subject.(*view.Message)
-			if !ok || e.Kind != view.Delivered {
+			m := e.Message()
+			if m == nil || e.Kind != view.Delivered {
 				continue
 			}
 			answersCandidate := m.Type == raftpb.MsgVoteResp && m.To == candidate.ID && m.Term == candidate.Term

@@ -11,7 +11,7 @@ import (
 // Event returns a short sentence for an event whose own sentence has raft's notation, or leaves out what a newcomer
 // watches. It returns nil for other events. before and after are the cluster around the event's step.
 func Event(before, after *view.View, e *view.Event) *say.Text {
-	m, _ := e.Subject.(*view.Message)
+	m := e.Message()
 	was := before.Node(e.Node)
 	switch {
 	case e.Kind == view.Delivered && m != nil:

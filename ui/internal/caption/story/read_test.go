@@ -28,7 +28,7 @@ func TestTheStoryOfAReadIsNotAboutAnEarlierPut(t *testing.T) {
 func TestARecordedReadyWithReadsIsNews(t *testing.T) {
 	for _, messages := range [][]*view.Message{nil, {{Type: raftpb.MsgHeartbeat, To: 2}}} {
 		rd := &view.Ready{Foreign: true, RecordedReads: 2, Messages: messages}
-		s := &view.Step{Kind: view.KindTake, Node: 1, Events: []view.Event{{Kind: view.Took, Node: 1, Subject: rd}}}
+		s := &view.Step{Kind: view.KindTake, Node: 1, Events: []view.Event{view.Event{Kind: view.Took, Node: 1}.About(rd)}}
 		s.Nodes = []*view.Node{{ID: 1, Log: &view.Log{}}}
 		if caption := Ready(s).String(); !strings.Contains(caption, "confirms reads") {
 			t.Errorf("the caption is %q", caption)

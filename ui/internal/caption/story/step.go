@@ -36,10 +36,10 @@ func tick(was, n *view.Node, e *view.Event) *say.Text {
 	case was.Role == view.Leader && n.Role != view.Leader: // its events tell the step-down
 	case was.Role != view.Leader && e.EndsTimeout() && was.ElectionElapsed+1 >= was.ElectionTimeout:
 		return say.New("%v has ticked, and its election timeout has ended.", n.ID)
-	case was.Role == view.Leader && e.Subject == view.HeartbeatTimer && e.EndsTimeout():
+	case was.Role == view.Leader && e.IsTickOf(view.HeartbeatTimer) && e.EndsTimeout():
 		return say.New("%v has ticked, and its next heartbeats are due.", n.ID)
-	case e.Subject == view.ElectionTimer && e.Count < e.Bytes:
-		return say.New("%v has ticked, and its election timer is at %d of %d.", n.ID, e.Count, e.Bytes)
+	case e.IsTickOf(view.ElectionTimer) && e.TimerTicks() < e.TimeoutTicks():
+		return say.New("%v has ticked, and its election timer is at %d of %d.", n.ID, e.TimerTicks(), e.TimeoutTicks())
 	}
 	return nil
 }
@@ -48,9 +48,9 @@ func stage(was, n *view.Node, e *view.Event) *say.Text {
 	switch {
 	case e.Kind == view.SavedWAL && n.Saved() > was.Saved():
 		return say.New("%v has saved its log up to index %d in the WAL.", n.ID, n.Saved())
-	case e.SavedHardState() && len(e.Subject.(*view.Ready).Entries) == 0:
+	case e.SavedHardState() && len(e.Ready().Entries) == 0:
 		return say.New("%v has written its HardState to the WAL.", n.ID)
-	case e.Kind == view.AppendedStorage && e.Count > 0:
+	case e.Kind == view.AppendedStorage && e.EntryCount() > 0:
 		return say.New("%v has appended up to index %d to MemoryStorage, where raft reads the log.", n.ID, e.Index)
 	case e.Kind == view.Published && n.Applied == e.Index:
 		return say.New("%v has applied its log up to index %d.", n.ID, e.Index)
@@ -62,7 +62,7 @@ func stage(was, n *view.Node, e *view.Event) *say.Text {
 
 // statement names the line that a program has run, and the first thing that raftviz has seen in it, apart from output.
 func statement(s *view.Step) *say.Text {
-	line := s.Events[0].Count
+	line := s.Events[0].Line()
 	for _, e := range s.Events[1:] {
 		if e.Kind != view.Raft && e.Kind != view.Logged {
 			return say.New("Line %d: %s.", line, e)

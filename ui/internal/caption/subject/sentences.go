@@ -133,7 +133,7 @@ func (t teller) endOfRead() string {
 }
 
 func endsRead(e view.Event) bool {
-	return (e.Kind == view.Acknowledged || e.Kind == view.Abandoned) && e.Subject.(*view.Request).Kind == view.ReadRequest
+	return (e.Kind == view.Acknowledged || e.Kind == view.Abandoned) && e.Request().Kind == view.ReadRequest
 }
 
 // idle says that "next" has found no work. A cluster that cannot commit is stuck, and its clock goes on.

@@ -48,7 +48,7 @@ func overwrote(r *Row) *say.Text {
 	if e == nil {
 		return nil
 	}
-	lost := lostEntries{e.Subject.(*raftpb.Entry), uint64(e.Count)}
+	lost := lostEntries{e.Entry(), uint64(e.RemovedEntryCount())}
 	return say.New("%v has overwritten %s, because the leader has an entry of term %d there.", e.Node, lost.say(), e.Term)
 }
 

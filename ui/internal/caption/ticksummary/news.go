@@ -129,7 +129,7 @@ func appliedChange(r *Row) *say.Text {
 	if r.appliedChange == nil {
 		return nil
 	}
-	e := r.appliedChange.Subject.(*raftpb.Entry)
+	e := r.appliedChange.Entry()
 	if e.Index == r.Now.Commit && committed(r) != nil {
 		return nil
 	}
@@ -340,7 +340,7 @@ func (r *Row) ignoredHeartbeat() *view.Message {
 	if r.Ignored == nil {
 		return nil
 	}
-	if m := r.Ignored.Subject.(*view.Message); m.Type == raftpb.MsgHeartbeat && m.Term < r.Ignored.Term {
+	if m := r.Ignored.Message(); m.Type == raftpb.MsgHeartbeat && m.Term < r.Ignored.Term {
 		return m
 	}
 	return nil

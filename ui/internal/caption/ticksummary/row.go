@@ -154,10 +154,10 @@ func (r *Row) refusal(leaseTicks int) *say.Text {
 		return say.New("refused a change")
 	case e == nil:
 		return nil
-	case e.Count == 0:
+	case e.LeaseTicks() == 0:
 		return say.New("ignored %v as the leader", e.Peer)
 	default:
-		return say.New("ignored %v: lease at %d of %d", e.Peer, leaseTicks-int(e.Count), leaseTicks)
+		return say.New("ignored %v: lease at %d of %d", e.Peer, leaseTicks-e.LeaseTicks(), leaseTicks)
 	}
 }
 

@@ -315,7 +315,7 @@ func (r *Row) isEndedBy(role view.Role, types ...raftpb.MessageType) bool {
 }
 
 func (s *Summary) addEvent(before *view.View, step *view.Step, e *view.Event) {
-	if m, isMessage := e.Subject.(*view.Message); isMessage && fates[e.Kind] != 0 {
+	if m := e.Message(); m != nil && fates[e.Kind] != 0 {
 		s.addMessage(before, m, fates[e.Kind])
 	}
 	r := s.Row(e.Node)

@@ -47,9 +47,9 @@ func firstDifference(lab, code []fact) (ofLab, ofCode fact, differs bool) {
 func describeEvent(e *view.Event) string {
 	switch e.Kind {
 	case view.Took:
-		return describeReady(e.Subject.(*view.Ready))
+		return describeReady(e.Ready())
 	case view.Delivered, view.Lost:
-		m := e.Subject.(*view.Message)
+		m := e.Message()
 		return describeMessage(m) + describeSnapshot(m.Snapshot)
 	case view.TriggeredSnapshot, view.AppliedSnapshot, view.Compacted:
 		return fmt.Sprint(e.Index)
@@ -108,7 +108,7 @@ func answersSince(l *cluster.Lab, first int) answers {
 	for at := first; at < l.Len(); at++ {
 		s := l.Step(at)
 		for _, e := range s.Events {
-			r, _ := e.Subject.(*view.Request)
+			r := e.Request()
 			switch {
 			case e.Kind == view.Got, e.Kind == view.Acknowledged:
 				all[r.ID] = fmt.Sprintf("%s=%s found=%v", r.Key, r.Value, r.Found)
@@ -134,12 +134,12 @@ func isProposal(s *view.Step) bool {
 // requestOf returns the request with an ID, the zero value for none.
 func requestOf(l *cluster.Lab, id uint64) view.Request {
 	_, e := l.Kept().Last(l.Len()-1, func(_ int, e *view.Event) bool {
-		return e.Kind == view.Proposed && e.Subject.(*view.Request).ID == id
+		return e.Kind == view.Proposed && e.Request().ID == id
 	})
 	if e == nil {
 		return view.Request{}
 	}
-	return *e.Subject.(*view.Request)
+	return *e.Request()
 }
 
 func isRead(l *cluster.Lab, id uint64) bool { return requestOf(l, id).Kind == view.ReadRequest }

@@ -43,15 +43,15 @@ func (m moment) has(kind view.EventKind) bool { return m.event(kind) != nil }
 // hasRead reports whether the node has an event of a kind about a read.
 func (m moment) hasRead(kind view.EventKind) bool {
 	return slices.ContainsFunc(m.step.Events, func(e view.Event) bool {
-		r, isRequest := e.Subject.(*view.Request)
-		return isRequest && e.Kind == kind && e.Node == m.now.ID && r.Kind == view.ReadRequest
+		r := e.Request()
+		return r != nil && e.Kind == kind && e.Node == m.now.ID && r.Kind == view.ReadRequest
 	})
 }
 
 // hasMessage reports whether the Ready in an event of a kind has a message that passes a test.
 func (m moment) hasMessage(kind view.EventKind, test func(*view.Message) bool) bool {
 	e := m.event(kind)
-	return e != nil && slices.ContainsFunc(e.Subject.(*view.Ready).Messages, test)
+	return e != nil && slices.ContainsFunc(e.Ready().Messages, test)
 }
 
 func (m moment) refusesWithoutLeader() bool {
@@ -152,7 +152,7 @@ func syncsForSnapshot(m moment) bool {
 	if e == nil || !e.Synced || m.was.Disk.JustOpened || m.was.Disk.SegmentFull {
 		return false
 	}
-	rd := e.Subject.(*view.Ready)
+	rd := e.Ready()
 	return rd.Snapshot != nil && !rd.MustSync
 }
 

@@ -34,7 +34,7 @@ func KeepsCommitOfSnapshot(stepAt func(int) *view.Step, oldest, at int) bool {
 			return false
 		}
 		if slices.ContainsFunc(m.step.Events, func(e view.Event) bool { return e.Synced || e.Kind == view.TriggeredSnapshot }) {
-			return syncsForSnapshot(m) && crash.now.Disk.Snapshot == m.event(view.SavedWAL).Subject.(*view.Ready).Snapshot.Index
+			return syncsForSnapshot(m) && crash.now.Disk.Snapshot == m.event(view.SavedWAL).Ready().Snapshot.Index
 		}
 	}
 	return false

@@ -118,7 +118,7 @@ func appliedChanges(e *view.Event) []raftpb.ConfChangeSingle {
 	if !isAboutChange(e) {
 		return nil
 	}
-	cc, err := view.DecodeConfChange(e.Subject.(*raftpb.Entry))
+	cc, err := view.DecodeConfChange(e.Entry())
 	if err != nil {
 		return nil
 	}

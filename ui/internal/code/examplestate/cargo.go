@@ -80,28 +80,20 @@ func snapshotText(f *frame.Frame, index uint64) string {
 	return f.F("snapshot %d", index)
 }
 
-// subject returns the subject of the event. An event from another process can lack it, and then the result is empty.
-func subject[T any](o occasion) *T {
-	if s, ok := o.event.Subject.(*T); ok {
-		return s
-	}
-	return new(T)
-}
-
 func requestCargo(f *frame.Frame, o occasion) string {
-	if r := subject[view.Request](o); r.Kind == view.GetRequest {
+	if r := o.event.Request(); r.Kind == view.GetRequest {
 		return "GET " + grid.Clip(r.Key, maxText)
 	}
 	return "PUT " + putCargo(f, o)
 }
 
 func putCargo(_ *frame.Frame, o occasion) string {
-	r := subject[view.Request](o)
+	r := o.event.Request()
 	return pair(r.Key, r.Value)
 }
 
 func foundCargo(_ *frame.Frame, o occasion) string {
-	if r := subject[view.Request](o); r.Found {
+	if r := o.event.Request(); r.Found {
 		return strconv.Quote(grid.Clip(r.Value, maxText))
 	}
 	return "404"
@@ -113,13 +105,13 @@ func methodCargo(f *frame.Frame, o occasion) string {
 }
 
 func changeCargo(f *frame.Frame, o occasion) string   { return f.Say(o.event.Reason) }
-func entryCargo(f *frame.Frame, o occasion) string    { return entryText(f, subject[raftpb.Entry](o)) }
+func entryCargo(f *frame.Frame, o occasion) string    { return entryText(f, o.event.Entry()) }
 func snapshotCargo(f *frame.Frame, o occasion) string { return snapshotText(f, o.event.Index) }
 func fileCargo(f *frame.Frame, o occasion) string     { return snapshotText(f, o.node.Disk.Snapshot) }
 func sentCargo(_ *frame.Frame, o occasion) string {
-	return messagesText(subject[view.Ready](o).Messages)
+	return messagesText(o.event.Ready().Messages)
 }
-func messageCargo(_ *frame.Frame, o occasion) string   { return subject[view.Message](o).Type.String() }
+func messageCargo(_ *frame.Frame, o occasion) string   { return o.event.Message().Type.String() }
 func peerCargo(f *frame.Frame, o occasion) string      { return f.Node(o.event.Peer) }
 func compactedCargo(_ *frame.Frame, o occasion) string { return "≤ " + number(o.event.Index) }
 
@@ -129,7 +121,7 @@ func recoveredCargo(_ *frame.Frame, o occasion) string {
 	return span(o.node.Log.First(), o.node.Disk.Last)
 }
 
-func readyCargo(f *frame.Frame, o occasion) string { return readyText(f, subject[view.Ready](o)) }
+func readyCargo(f *frame.Frame, o occasion) string { return readyText(f, o.event.Ready()) }
 
 // readyText names the most important content of a Ready.
 func readyText(f *frame.Frame, rd *view.Ready) string {
@@ -145,7 +137,7 @@ func readyText(f *frame.Frame, rd *view.Ready) string {
 }
 
 func savedCargo(f *frame.Frame, o occasion) string {
-	if rd := subject[view.Ready](o); len(rd.Entries) > 0 {
+	if rd := o.event.Ready(); len(rd.Entries) > 0 {
 		return entriesText(f, rd.Entries)
 	}
 	if o.event.SavedHardState() {
@@ -155,7 +147,7 @@ func savedCargo(f *frame.Frame, o occasion) string {
 }
 
 func appendedCargo(f *frame.Frame, o occasion) string {
-	if rd := o.node.Ready; rd != nil && len(rd.Entries) == int(o.event.Count) {
+	if rd := o.node.Ready; rd != nil && len(rd.Entries) == o.event.EntryCount() {
 		return entriesText(f, rd.Entries)
 	}
 	return ""
@@ -165,7 +157,7 @@ func appendedCargo(f *frame.Frame, o occasion) string {
 func appliedCargo(f *frame.Frame, o occasion) string {
 	first, count := "", 0
 	for _, e := range o.group() {
-		if put, ok := e.Subject.(*raftpb.Entry); ok && e.Kind == view.Applied {
+		if put := e.Entry(); put != nil && e.Kind == view.Applied {
 			if count++; count == 1 {
 				first = entryText(f, put)
 			}

@@ -23,8 +23,8 @@ func (o occasion) has(kind view.EventKind) bool {
 
 // asks reports whether the event is about a client's request of a kind.
 func (o occasion) asks(kind view.RequestKind) bool {
-	r, ok := o.event.Subject.(*view.Request)
-	return ok && r.Kind == kind && !o.node.WaitsForNil
+	r := o.event.Request()
+	return r != nil && r.Kind == kind && !o.node.WaitsForNil
 }
 
 func inStage(s view.Stage) func(occasion) bool {
@@ -41,17 +41,17 @@ func runsOld(o occasion) bool         { return isOld(o.node) }
 func runs2020(o occasion) bool        { return o.node.Broken.HasAll(rule.Raftexample2020) }
 func runsOldInPart(o occasion) bool   { return runsOld(o) && !runs2020(o) }
 func hasEmptyReports(o occasion) bool { return o.node.Broken.Has(rule.NoReportSnapshot) }
-func omitsReport(o occasion) bool     { return o.event.Subject == rule.NoReportSnapshot }
+func omitsReport(o occasion) bool     { return o.event.Rule() == rule.NoReportSnapshot }
 func waitsForNil(o occasion) bool     { return o.node.WaitsForNil }
 func findsPortClosed(o occasion) bool { return o.node.WaitsForNil && o.step.Kind == view.KindRequest }
-func ticksRaft(o occasion) bool       { return o.event.Subject != view.StallTimer }
+func ticksRaft(o occasion) bool       { return !o.event.IsTickOf(view.StallTimer) }
 func startsAtOnce(o occasion) bool    { return o.step.Stage == view.NoStage }
 func losesPower(o occasion) bool      { return o.event.LostPower() }
-func appendsEntries(o occasion) bool  { return o.event.Count > 0 }
+func appendsEntries(o occasion) bool  { return o.event.EntryCount() > 0 }
 
 // syncsForSnapshot reports whether the stage save-wal has fsynced a Ready with a snapshot, although raft has not asked for it.
 func syncsForSnapshot(o occasion) bool {
-	rd := subject[view.Ready](o)
+	rd := o.event.Ready()
 	return o.event.Synced && rd.Snapshot != nil && !rd.MustSync
 }
 
@@ -68,7 +68,7 @@ func getsNilAtOnce(o occasion) bool { return isOld(o.node) && !hasEntriesToRepla
 
 // endsReplay reports whether the event says that the nil after the last replayed entry has loaded the snapshot.
 func endsReplay(o occasion) bool {
-	return o.event.Subject == rule.WaitForNil && o.step.Stage == view.Publish
+	return o.event.Rule() == rule.WaitForNil && o.step.Stage == view.Publish
 }
 
 // method returns the method of the HTTP request that proposes the event's change. It returns "" for the changes that
@@ -86,9 +86,9 @@ func method(e *view.Event) string {
 func comesByHTTP(o occasion) bool { return !o.node.WaitsForNil && method(o.event) != "" }
 
 func renewsConfState(o occasion) bool {
-	rd, ok := o.event.Subject.(*view.Ready)
+	rd := o.event.Ready()
 	isSnapshot := func(m *view.Message) bool { return m.Type == raftpb.MsgSnap }
-	return ok && slices.ContainsFunc(rd.Messages, isSnapshot) && !o.node.Broken.Has(rule.SkipSnapshotConfState)
+	return rd != nil && slices.ContainsFunc(rd.Messages, isSnapshot) && !o.node.Broken.Has(rule.SkipSnapshotConfState)
 }
 
 // A node that breaks snapshot-record-before-file writes the file of a received snapshot only in the stage apply-snapshot.
@@ -116,8 +116,8 @@ func stoppedBy(cause view.StopCause) func(occasion) bool {
 // too, without peers.
 func callsStartNode(o occasion) bool {
 	if o.event.Kind == view.Recovered {
-		return o.event.Count > 0
+		return o.event.BootstrapPeerCount() > 0
 	}
 	hasBootstrapped := o.event.Index > max(o.node.Disk.Last, o.node.Log.Compacted)
-	return hasBootstrapped || runsOld(o) && o.event.Subject == view.StartToJoin
+	return hasBootstrapped || runsOld(o) && o.event.StartedAs(view.StartToJoin)
 }

@@ -46,34 +46,10 @@ func (p *Process) snapshotIndex() uint64 {
 // storedRange returns the indexes of the first and the last entry in MemoryStorage. raft's log differs from it from the
 // moment when raft gets entries or a snapshot, until the stages append-storage and apply-snapshot have run.
 func (p *Process) storedRange() (first, last uint64) {
-	var compacted, appended uint64 // the indexes of the newest of these events, 0 for none
-	first, last = p.Log.First(), p.Disk.Last
-	if p.Starting() {
-		return first, last
+	if places, ok := p.Places(); ok {
+		return places.StorageFirst, places.StorageLast
 	}
-	if b := p.Backlog; b != nil && b.Stored != nil { // the steps of another release lack it
-		return b.Stored.Compacted + 1, p.StorageLast()
-	}
-search:
-	for e, then := range p.eventsBack() {
-		caughtUp := then.Ready == nil && !then.ReadyWaiting && then.Loop != view.EmptyLoop
-		switch {
-		case caughtUp:
-			first, last = then.Log.First(), then.Log.Last()
-			break search
-		case e.Kind == view.Started:
-			first, last = then.Log.First(), then.Disk.Last
-			break search
-		case e.Kind == view.AppliedSnapshot:
-			first, last = e.Index+1, e.Index
-			break search
-		case e.Kind == view.AppendedStorage:
-			appended = cmp.Or(appended, e.Index)
-		case e.Kind == view.Compacted:
-			compacted = cmp.Or(compacted, e.Index)
-		}
-	}
-	return max(first, compacted+1), cmp.Or(appended, last)
+	return p.Log.First(), p.Disk.Last // the node is starting
 }
 
 // lastIndex returns the variable of that name in raftexample up to etcd 3.4: the index of the last entry that the WAL had at

@@ -52,10 +52,10 @@ func glyph(rank int, r rune, style grid.Style) func(*view.Event) Glyph {
 func termGlyph(e *view.Event) Glyph { return Glyph{1, '•', paint.Term(e.Term)} }
 
 func roleGlyph(e *view.Event) Glyph {
-	if e.Subject == view.Follower {
+	if e.Became(view.Follower) {
 		return Glyph{8, '•', paint.Strong}
 	}
-	s := paint.StateOf(&view.Node{Up: true, Role: e.Subject.(view.Role)})
+	s := paint.StateOf(&view.Node{Up: true, Role: e.Role()})
 	return Glyph{8, []rune(s.Glyph)[0], s.Style}
 }
 
@@ -83,7 +83,7 @@ func voteGlyph(e *view.Event) Glyph {
 func sign(s string) func(*view.Event) string { return func(*view.Event) string { return s } }
 
 func roleSign(e *view.Event) string {
-	return paint.StateOf(&view.Node{Up: true, Role: e.Subject.(view.Role)}).Glyph
+	return paint.StateOf(&view.Node{Up: true, Role: e.Role()}).Glyph
 }
 
 func syncSign(e *view.Event) string {

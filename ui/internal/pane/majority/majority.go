@@ -64,7 +64,7 @@ func next(lead *view.Node) uint64 {
 
 // half returns the acknowledgements of one set of voters.
 func half(lead *view.Node, voters []view.NodeID) Half {
-	h := Half{Need: len(voters)/2 + 1, Acks: make([]view.Progress, 0, len(voters))}
+	h := Half{Need: view.Quorum(len(voters)), Acks: make([]view.Progress, 0, len(voters))}
 	for _, id := range voters {
 		ack := lead.ProgressOf(id)
 		ack.ID = id // also if the progress is unknown

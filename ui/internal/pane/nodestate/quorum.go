@@ -135,7 +135,7 @@ func addVotes(votes map[view.NodeID]bool, s *view.Step, n *view.Node, answer raf
 		if !votes[n.ID] && e.CountsOwnVote() {
 			votes[n.ID] = true
 		}
-		if m, ok := e.Subject.(*view.Message); ok && e.Kind == view.Delivered && m.Type == answer && m.Term >= n.Term {
+		if m := e.Message(); m != nil && e.Kind == view.Delivered && m.Type == answer && m.Term >= n.Term {
 			votes[m.From] = !m.Reject // raft keeps the first answer, which votesFor sees last
 		}
 	}

@@ -120,7 +120,7 @@ const anyRequest = 0
 func clientIn(f *frame.Frame, s *view.Step, id uint64) (c Client) {
 	for i := range s.Events {
 		e := &s.Events[i]
-		r, _ := e.Subject.(*view.Request)
+		r := e.Request()
 		if id != anyRequest && r != nil && r.ID != id {
 			continue
 		}
@@ -136,7 +136,7 @@ func clientIn(f *frame.Frame, s *view.Step, id uint64) (c Client) {
 				c.State = AnsweredDisputed
 			}
 		case view.Abandoned:
-			c = Client{Request: r, State: Abandoned, why: e.Reason, gotError: e.Count != 0}
+			c = Client{Request: r, State: Abandoned, why: e.Reason, gotError: e.HTTPStatus() != 0}
 		case view.Refused: // the client does not learn that a leader has refused its forwarded put
 			if s.Kind == view.KindRequest {
 				c.State, c.why = Refused, e.Reason

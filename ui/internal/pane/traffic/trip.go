@@ -56,7 +56,7 @@ func (t Trip) Item(f *frame.Frame) frame.Item {
 // EndedIn appends the messages that a step has ended.
 func EndedIn(trips []Trip, s *view.Step) []Trip {
 	for i := range s.Events {
-		if m, isMessage := s.Events[i].Subject.(*view.Message); isMessage && fates[s.Events[i].Kind] != 0 {
+		if m := s.Events[i].Message(); m != nil && fates[s.Events[i].Kind] != 0 {
 			trips = append(trips, Trip{view.InFlight{Message: m}, fates[s.Events[i].Kind], s.Step})
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	files "raftviz/cluster/disk"
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/say"
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
@@ -155,7 +156,7 @@ func BenchmarkDraw(b *testing.B) {
 		}
 		l.Records = append(l.Records, r)
 	}
-	l.Killed = files.Left{Hard: raftpb.HardState{Term: 2}, First: files.Position{Term: 2, Index: 1}, Last: files.Position{Term: 2, Index: 9999}, Records: 10_000}
+	l.Killed = files.Left{Hard: raftpb.HardState{Term: 2}, First: raftlog.Position{Term: 2, Index: 1}, Last: raftlog.Position{Term: 2, Index: 9999}, Records: 10_000}
 	l.PowerLost = l.Killed
 	l.PowerLost.Records = 6666
 	f.Disk.Listing = l

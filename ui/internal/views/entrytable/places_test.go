@@ -67,7 +67,7 @@ func TestASnapshotReplacesOnlyEntriesThatAreKnownToDiffer(t *testing.T) {
 	}
 }
 
-func TestANodeOfAnotherReleaseHasUnknownPlaces(t *testing.T) {
+func TestANodeWithoutABacklogHasUnknownPlaces(t *testing.T) {
 	f, g := frameAfter(t, "", "put x 1"), grid.New(80, 7)
 	step, n := *f.Step(f.At), *f.View().Node(1)
 	n.Backlog, step.Nodes = nil, []*view.Node{&n}

@@ -3,9 +3,9 @@ package entrytable
 import (
 	"slices"
 
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
-	"raftviz/ui/internal/pane/notate"
 )
 
 // row is one place of the picture.
@@ -120,11 +120,11 @@ func (n *node) unstableNote() *say.Text {
 	last := n.Log.Last()
 	switch {
 	case n.raft.Snapshot != 0:
-		return say.New("snapshot %v", notate.At(n.Log.CompactedTerm, n.raft.Snapshot))
+		return say.New("snapshot %v", raftlog.At(n.Log.CompactedTerm, n.raft.Snapshot))
 	case n.raft.Offset > last:
 		return nil
 	case !n.wal.Has(n.Log.Term(last), last):
-		return say.New("%v is not saved yet", notate.At(n.Log.Term(last), last))
+		return say.New("%v is not saved yet", raftlog.At(n.Log.Term(last), last))
 	case n.advanceEmptiesUnstable():
 		return say.New("saved; waits for Advance")
 	}

@@ -133,11 +133,11 @@ func ticked(in lang.Language, steps []*view.Step) string {
 			b.WriteString(in.F("%v did not tick", e.Node))
 			continue
 		}
-		if e.Subject == view.StallTimer {
+		if e.IsTickOf(view.StallTimer) {
 			b.WriteString(in.Say(e))
 			continue
 		}
-		fmt.Fprintf(&b, "%s %s", in.Node(e.Node), paint.OutOf(in, int(e.Count), int(e.Bytes))) // the timer's ticks and its timeout
+		fmt.Fprintf(&b, "%s %s", in.Node(e.Node), paint.OutOf(in, e.TimerTicks(), e.TimeoutTicks()))
 	}
 	return b.String()
 }
@@ -149,13 +149,13 @@ var styles = [...]grid.Style{
 
 // isRefusal reports whether a node refuses a vote or entries in an event, or receives such a refusal.
 func isRefusal(e *view.Event) bool {
-	m, isMessage := e.Subject.(*view.Message)
-	return e.Kind == view.VoteRejected || e.Kind == view.Delivered && isMessage && m.Reject
+	m := e.Message()
+	return e.Kind == view.VoteRejected || e.Kind == view.Delivered && m != nil && m.Reject
 }
 
 // styleOf returns the style of an event. The end of a removed node, and of its messages, is no fault.
 func styleOf(s *view.Step, e *view.Event) grid.Style {
-	if m, ok := e.Subject.(*view.Message); ok && e.Kind == view.Lost {
+	if m := e.Message(); m != nil && e.Kind == view.Lost {
 		return paint.LossStyle(&s.View, m)
 	}
 	if isRefusal(e) {
@@ -172,10 +172,10 @@ func styleOf(s *view.Step, e *view.Event) grid.Style {
 
 // messageOf returns the message that an event delivers, or the first one that it sends. It is nil for other events.
 func messageOf(e *view.Event) *view.Message {
-	if m, ok := e.Subject.(*view.Message); ok && e.Kind == view.Delivered {
+	if m := e.Message(); m != nil && e.Kind == view.Delivered {
 		return m
 	}
-	if rd, ok := e.Subject.(*view.Ready); ok && e.Kind == view.Sent && len(rd.Messages) > 0 {
+	if rd := e.Ready(); rd != nil && e.Kind == view.Sent && len(rd.Messages) > 0 {
 		return rd.Messages[0]
 	}
 	return nil

@@ -7,6 +7,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -163,7 +164,7 @@ func (s *sheet) content(col *column, i uint64, arriving *view.Message) string {
 		return arriving.Type.String() + " #" + strconv.Itoa(arriving.ID)
 	case i > 0 && i == col.Log.Compacted:
 		room := s.width - s.tileWidth - len("   ") // a blank before the text, and two after it
-		return grid.Fit(room, s.f.F("up to %v", notate.At(col.Log.CompactedTerm, i)), notate.Position(col.Log.CompactedTerm, i))
+		return grid.Fit(room, s.f.F("up to %v", raftlog.At(col.Log.CompactedTerm, i)), notate.Position(col.Log.CompactedTerm, i))
 	}
 	return ""
 }

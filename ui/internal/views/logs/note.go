@@ -3,6 +3,7 @@ package logs
 import (
 	"slices"
 
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -53,11 +54,11 @@ func (s *sheet) note() []paint.Piece {
 	case waiting > 0 && !s.waitsForMajority():
 		return s.explain(l.ID, l.Commit+1)
 	case waiting == 1:
-		return []paint.Piece{paint.Label(s.f.F("leader %v has committed up to %v; 1 more entry waits for a majority", l.ID, notate.At(l.Log.Term(l.Commit), l.Commit)))}
+		return []paint.Piece{paint.Label(s.f.F("leader %v has committed up to %v; 1 more entry waits for a majority", l.ID, raftlog.At(l.Log.Term(l.Commit), l.Commit)))}
 	case waiting > 0:
-		return []paint.Piece{paint.Label(s.f.F("leader %v has committed up to %v; %d more entries wait for a majority", l.ID, notate.At(l.Log.Term(l.Commit), l.Commit), waiting))}
+		return []paint.Piece{paint.Label(s.f.F("leader %v has committed up to %v; %d more entries wait for a majority", l.ID, raftlog.At(l.Log.Term(l.Commit), l.Commit), waiting))}
 	}
-	return []paint.Piece{paint.Label(s.f.F("leader %v has committed all of its log, up to %v", l.ID, notate.At(l.Log.Term(l.Commit), l.Commit)))}
+	return []paint.Piece{paint.Label(s.f.F("leader %v has committed all of its log, up to %v", l.ID, raftlog.At(l.Log.Term(l.Commit), l.Commit)))}
 }
 
 // waitsForMajority reports whether the entry after the leader's commit index still needs acknowledgements.
@@ -79,9 +80,9 @@ func (s *sheet) explain(id view.NodeID, i uint64) []paint.Piece {
 	case col.Unknown.Has(view.FactLog):
 		return []paint.Piece{name, paint.Label(s.f.T("its entries are unknown"))}
 	case e == nil && i <= col.Log.Compacted:
-		return []paint.Piece{name, paint.Label(s.f.F("has compacted its log up to %v: entry %d is in its snapshot", notate.At(col.Log.CompactedTerm, col.Log.Compacted), i))}
+		return []paint.Piece{name, paint.Label(s.f.F("has compacted its log up to %v: entry %d is in its snapshot", raftlog.At(col.Log.CompactedTerm, col.Log.Compacted), i))}
 	case e == nil:
-		return []paint.Piece{name, paint.Label(s.f.F("has no entry %d: its log ends at %v", i, notate.At(col.Log.Term(col.Log.Last()), col.Log.Last())))}
+		return []paint.Piece{name, paint.Label(s.f.F("has no entry %d: its log ends at %v", i, raftlog.At(col.Log.Term(col.Log.Last()), col.Log.Last())))}
 	}
 	position := paint.In(paint.Term(e.Term), notate.Position(e.Term, i)+" ")
 	content := paint.Plain(notate.Of(s.f).Content(e, notate.Whole).String())
@@ -106,17 +107,17 @@ func (s *sheet) resolution(col *column, i uint64) string {
 	term := l.Log.Term(i) // 0 after the end of the log
 	switch committed := i <= col.Commit; {
 	case logconflict.Differs(col.Node, l, i):
-		return s.f.F("differs from %v's %v, although the terms are equal. This violates log-matching, and no MsgApp repairs it", l.ID, notate.At(term, i))
+		return s.f.F("differs from %v's %v, although the terms are equal. This violates log-matching, and no MsgApp repairs it", l.ID, raftlog.At(term, i))
 	case committed && term == 0:
 		return s.f.F("is missing in leader %v's log, although %v has committed it. raft never overwrites a committed entry", l.ID, col.ID)
 	case committed:
-		return s.f.F("conflicts with %v's %v, although %v has committed it. raft never overwrites a committed entry", l.ID, notate.At(term, i), col.ID)
+		return s.f.F("conflicts with %v's %v, although %v has committed it. raft never overwrites a committed entry", l.ID, raftlog.At(term, i), col.ID)
 	case s.f.View().IsCommitted(col.Node, i): // the node can still learn that from another one, and keep the entry
 		return s.f.F("was committed, but leader %v does not have it, and will try to overwrite it", l.ID)
 	case term == 0:
 		return s.f.F("is after the end of leader %v's log: it is removed when %v replicates its log", l.ID, l.ID) + s.obstacle(col)
 	}
-	return s.f.F("conflicts with %v's %v: it is overwritten when %v replicates its log", l.ID, notate.At(term, i), l.ID) + s.obstacle(col)
+	return s.f.F("conflicts with %v's %v: it is overwritten when %v replicates its log", l.ID, raftlog.At(term, i), l.ID) + s.obstacle(col)
 }
 
 // obstacle returns the end of a sentence that says why the leader cannot replicate its log to a node, "" if it can.
@@ -138,7 +139,7 @@ func (s *sheet) loss(col *column, i uint64) string {
 	term, index := v.SupersededBy(col.Log.Term(i), i)
 	hasCommitted := func(other column) bool { return other.Commit >= i && other.Log.Term(i) == col.Log.Term(i) }
 	if k := slices.IndexFunc(s.columns, hasCommitted); k >= 0 {
-		return s.f.F("is committed on %v, but %v was committed too. No log can have both", s.columns[k].ID, notate.At(term, index))
+		return s.f.F("is committed on %v, but %v was committed too. No log can have both", s.columns[k].ID, raftlog.At(term, index))
 	}
 	text := s.f.F("is lost: %s", view.SaySuperseded(term, index, i))
 	if col.Role == view.Leader && col.Term < v.Term() {

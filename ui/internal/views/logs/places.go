@@ -3,11 +3,11 @@ package logs
 import (
 	"strings"
 
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/pane/logconflict"
-	"raftviz/ui/internal/pane/notate"
 )
 
 // NextPlace returns the next notable entry in the selected node's log: after the selected entry if
@@ -47,7 +47,7 @@ func NextPlace(f *frame.Frame, by int) (item frame.Item, text string) {
 			names = append(names, f.F("first of term %d", term))
 		}
 		if len(names) > 0 {
-			return frame.Item{Kind: frame.Entry, Node: n.ID, Number: index}, f.F("%v %v: %s", n.ID, notate.At(term, index), strings.Join(names, f.T(", ")))
+			return frame.Item{Kind: frame.Entry, Node: n.ID, Number: index}, f.F("%v %v: %s", n.ID, raftlog.At(term, index), strings.Join(names, f.T(", ")))
 		}
 	}
 	return frame.Item{}, ""

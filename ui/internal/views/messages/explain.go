@@ -5,6 +5,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/internal/pane/notate"
@@ -108,7 +109,7 @@ func explainApp(m *view.Message) say.Sayer {
 
 func explainAppResp(m *view.Message) say.Sayer {
 	if m.Reject {
-		return say.New("%v reports that it has no entry at index %d, or a different one than %v. The two logs may agree up to %v.", m.From, m.Index, m.To, notate.At(m.LogTerm, m.RejectHint))
+		return say.New("%v reports that it has no entry at index %d, or a different one than %v. The two logs may agree up to %v.", m.From, m.Index, m.To, raftlog.At(m.LogTerm, m.RejectHint))
 	}
 	if m.Index == 0 {
 		// raft answers this to a leader of a lower term (raft.go, Step), and to a snapshot that it
@@ -122,7 +123,7 @@ func explainAppResp(m *view.Message) say.Sayer {
 // explainVote explains a MsgVote or MsgPreVote. question says what the candidate asks. explainVote
 // adds the condition for a vote.
 func explainVote(m *view.Message, question say.Sayer) say.Sayer {
-	rule := say.New(" %v reports that its log ends at %v. %v votes only if its own log is not more up to date.", m.From, notate.At(m.LogTerm, m.Index), m.To)
+	rule := say.New(" %v reports that its log ends at %v. %v votes only if its own log is not more up to date.", m.From, raftlog.At(m.LogTerm, m.Index), m.To)
 	if m.Context != "" { // only the request of a transfer has one
 		return say.Join([]say.Sayer{question, rule, say.New(" The request belongs to a transfer, so it overrides a lease.")}, "")
 	}
@@ -151,8 +152,8 @@ func explainSnap(m *view.Message) say.Sayer {
 	}
 	if m.ByHand {
 		return say.New("%v sends %v the snapshot at %v, although raft has not asked for it. It has %d bytes.",
-			m.From, m.To, notate.At(m.Snapshot.Term, m.Snapshot.Index), len(m.Snapshot.Data))
+			m.From, m.To, raftlog.At(m.Snapshot.Term, m.Snapshot.Index), len(m.Snapshot.Data))
 	}
 	return say.New("%v has compacted the entries that it would send to %v. The snapshot at %v replaces them. It has %d bytes.",
-		m.From, m.To, notate.At(m.Snapshot.Term, m.Snapshot.Index), len(m.Snapshot.Data))
+		m.From, m.To, raftlog.At(m.Snapshot.Term, m.Snapshot.Index), len(m.Snapshot.Data))
 }

@@ -23,7 +23,7 @@ func TestTimeRunsDownwardsAndNoMessageInFlightVanishes(t *testing.T) {
 		for f.At = 1; f.At <= f.Newest; f.At++ {
 			for _, e := range f.Step(f.At).Events {
 				if e.Kind == view.Sent {
-					for _, m := range e.Subject.(*view.Ready).Messages {
+					for _, m := range e.Ready().Messages {
 						sentIn[m.ID] = f.At
 					}
 				}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -100,7 +101,7 @@ func nextFacts(f *frame.Frame, t *majority.Tally, lead *view.Node) []fact {
 	next := fact{label: paint.Label(in.T("to commit"))}
 	switch {
 	case lead.Commit >= lead.Log.Last():
-		all := in.F("all entries, up to %v", notate.At(lead.Log.Term(lead.Commit), lead.Commit))
+		all := in.F("all entries, up to %v", raftlog.At(lead.Log.Term(lead.Commit), lead.Commit))
 		return []fact{{paint.Label(in.T("committed")), []paint.Piece{paint.Label(all)}}}
 	case !f.View().RunsRaft():
 		return nil
@@ -115,7 +116,7 @@ func nextFacts(f *frame.Frame, t *majority.Tally, lead *view.Node) []fact {
 			which += "…" + notate.Position(lead.Log.Term(last), last)
 		}
 		facts = append(facts, fact{paint.In(paint.Warn, in.T("held back")), []paint.Piece{paint.Plain(which), paint.Label(
-			in.F(" from an earlier term: the leader commits it only together with %v (§5.4.2, figure 8)", notate.At(lead.Term, t.Next)))}})
+			in.F(" from an earlier term: the leader commits it only together with %v (§5.4.2, figure 8)", raftlog.At(lead.Term, t.Next)))}})
 	}
 	next.text = []paint.Piece{paint.In(paint.Term(lead.Term), notate.Of(f).Entry(lead.Log.Entry(t.Next), notate.Whole).String()), paint.Label(in.T(": "))}
 	for k := range slices.Backward(t.Halves) {

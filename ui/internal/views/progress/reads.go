@@ -58,7 +58,7 @@ func readAcks(f *frame.Frame, c *view.Config, r view.WaitingRead) []paint.Piece 
 	text := []paint.Piece{paint.Label(f.F(", index %d: acknowledged by %s", r.Index, names(f.Language, voters)))}
 	for _, half := range [][]view.NodeID{c.Voters, c.Outgoing} {
 		silent := slices.DeleteFunc(slices.Clone(half), func(id view.NodeID) bool { return slices.Contains(r.Acks, id) })
-		needed, acknowledged := len(half)/2+1, len(half)-len(silent)
+		needed, acknowledged := view.Quorum(len(half)), len(half)-len(silent)
 		if len(half) > 0 && acknowledged < needed {
 			text = append(text, paint.In(paint.Warn, f.F(", needs %d of %s", needed-acknowledged, names(f.Language, silent))))
 		}

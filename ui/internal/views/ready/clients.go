@@ -22,7 +22,7 @@ func (v *readyView) answersIn(steps ...*view.Step) (answered []*view.Request) {
 	for _, s := range steps {
 		for i := range s.Events {
 			e := &s.Events[i]
-			if r, ok := e.Subject.(*view.Request); ok && e.Node == v.ReadyNode() && isAnswer(s, e.Kind, r) {
+			if r := e.Request(); r != nil && e.Node == v.ReadyNode() && isAnswer(s, e.Kind, r) {
 				answered = append(answered, r)
 			}
 		}

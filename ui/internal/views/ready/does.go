@@ -7,6 +7,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/node"
+	"raftviz/cluster/raftlog"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -96,20 +97,20 @@ func (v *readyView) runsBefore(first, second view.Stage) bool {
 func (v *readyView) doesSaveSnapshot(s *view.Snapshot) string {
 	switch {
 	case v.breaksIn(view.SaveSnapshot, rule.SnapshotRecordBeforeFile):
-		return v.F("This stage adds the record of snapshot %v to the WAL, but does not write its file.", notate.At(s.Term, s.Index))
+		return v.F("This stage adds the record of snapshot %v to the WAL, but does not write its file.", raftlog.At(s.Term, s.Index))
 	case v.breaksIn(view.SaveSnapshot, rule.NoFsync):
-		return v.F("This stage writes snapshot %v to a file, and adds its record to the WAL. It skips the fsync, so both stay in the OS cache.", notate.At(s.Term, s.Index))
+		return v.F("This stage writes snapshot %v to a file, and adds its record to the WAL. It skips the fsync, so both stay in the OS cache.", raftlog.At(s.Term, s.Index))
 	}
 	return v.F("This stage calls Snapshotter.SaveSnap, which writes snapshot %v to a file. Then it calls WAL.SaveSnapshot, which adds a record to the WAL, and fsyncs. The file comes first, so that every record has its file.",
-		notate.At(s.Term, s.Index))
+		raftlog.At(s.Term, s.Index))
 }
 
 func (v *readyView) doesApplySnapshot(s *view.Snapshot) string {
 	if v.breaksIn(view.SaveSnapshot, rule.SnapshotRecordBeforeFile) && v.runsBefore(view.SaveSnapshot, view.ApplySnapshot) {
-		return v.F("This stage writes the missing file of snapshot %v. Then MemoryStorage and the store recover from the snapshot.", notate.At(s.Term, s.Index))
+		return v.F("This stage writes the missing file of snapshot %v. Then MemoryStorage and the store recover from the snapshot.", raftlog.At(s.Term, s.Index))
 	}
 	return v.F("This stage calls MemoryStorage.ApplySnapshot with snapshot %v, and the store recovers from the snapshot. Both are in memory, so nothing is fsynced.",
-		notate.At(s.Term, s.Index))
+		raftlog.At(s.Term, s.Index))
 }
 
 func (v *readyView) doesAppendStorage() string {

@@ -17,7 +17,7 @@ func (v *readyView) lastTaken() *view.Ready {
 	for i := v.ReadyAt(); i >= max(v.Oldest, v.ReadyAt()-frame.LookBack); i-- {
 		if s := v.Step(i); s.Kind == view.KindTake && s.Node == v.ReadyNode() {
 			for _, e := range s.Events {
-				if rd, ok := e.Subject.(*view.Ready); ok {
+				if rd := e.Ready(); rd != nil {
 					return rd
 				}
 			}
@@ -164,7 +164,7 @@ func (v *readyView) leftOut(part view.ReadyPart, s view.Stage) bool {
 					left--
 				}
 			case isCounted && e.Kind == kind:
-				left -= int(e.Count)
+				left -= e.EntryCount() + e.MessageCount()
 			}
 		}
 	}

@@ -58,8 +58,8 @@ func (v *readyView) steppedCode() *steppedCode {
 func (p *steppedCode) markStatements() {
 	for _, s := range p.Ready {
 		if e := eventOf(s, view.RanStatement); e != nil {
-			p.states[int(e.Count)], p.steps[int(e.Count)] = done, s
-			p.markInnerLines(s, int(e.Count))
+			p.states[e.Line()], p.steps[e.Line()] = done, s
+			p.markInnerLines(s, e.Line())
 		}
 	}
 }
@@ -72,7 +72,7 @@ func (p *steppedCode) markEnd() {
 	if p.failure = p.lastFailure(); p.failure == nil {
 		return
 	}
-	if place, hasPlace := p.failure.Subject.(*view.Source); hasPlace {
+	if place := p.failure.PanicSource(); place != nil {
 		p.present = *place
 	}
 }
@@ -88,13 +88,13 @@ func (v *readyView) interruption() (line int, s state) {
 	}
 	switch ran := eventOf(last, view.RanStatement); {
 	case ran != nil && eventOf(last, view.Crashed) != nil:
-		return int(ran.Count), lost
+		return ran.Line(), lost
 	case ran == nil || !stopped(last):
 		return 0, done
 	case v.notRun() == needless:
-		return int(ran.Count), done
+		return ran.Line(), done
 	default:
-		return int(ran.Count), failed
+		return ran.Line(), failed
 	}
 }
 
@@ -182,7 +182,7 @@ func (p *steppedCode) row(place view.Source) codeRow {
 		r.remark = p.seenIn(p.steps[place.Line])
 	}
 	switch {
-	case r.isPresent && p.failure != nil && p.failure.Subject != nil:
+	case r.isPresent && p.failure != nil && p.failure.PanicSource() != nil:
 		r.state, r.hasMark, r.remark = failed, true, "panic"
 	case r.state == lost, r.state == needless, r.state == failed: // a statement that blocks has begun before the kill
 		r.remark = p.T("not finished")
@@ -248,7 +248,7 @@ func (p *steppedCode) drawPresentLine(c grid.Canvas) {
 func (v *readyView) listStatements(to *actions) {
 	for i := 1; i < len(v.Ready) && v.rd != nil; i++ {
 		events := v.Ready[i].Events
-		label := fmt.Sprintf(":%d", events[0].Count)
+		label := fmt.Sprintf(":%d", events[0].Line())
 		for _, e := range events[1:] {
 			if e.Kind == view.Raft {
 				continue

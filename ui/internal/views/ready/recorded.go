@@ -111,11 +111,11 @@ func recordedSteps(f *frame.Frame, rd *view.Ready) (steps []*view.Step) {
 		}
 		e := &s.Events[0]
 		belongs := e.Index == uint64(rd.Number)
-		switch x := e.Subject.(type) {
-		case *view.Ready:
-			belongs = x.Number == rd.Number
-		case *view.Message:
-			belongs = slices.Contains(rd.Messages, x)
+		if ready := e.Ready(); ready != nil {
+			belongs = ready.Number == rd.Number
+		}
+		if m := e.Message(); m != nil {
+			belongs = slices.Contains(rd.Messages, m)
 		}
 		if e.Kind == view.Published || e.Kind == view.ConfigChanged {
 			belongs = committed(e.Index)

@@ -224,7 +224,7 @@ func (v *readyView) firstState(part view.ReadyPart) state {
 func (v *readyView) skippedChange() bool {
 	for _, step := range v.Ready {
 		for i := range step.Events {
-			if e := &step.Events[i]; e.Kind == view.ConfigRejected || e.Kind == view.Omitted && e.Subject == rule.DropConfChangeApply {
+			if e := &step.Events[i]; e.Kind == view.ConfigRejected || e.Kind == view.Omitted && e.Rule() == rule.DropConfChangeApply {
 				return true
 			}
 		}

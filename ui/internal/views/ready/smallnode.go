@@ -80,8 +80,8 @@ func (p *smallNode) callOf(s *view.Step) call {
 
 // lineOf returns the call for an event, 0 for none.
 func (p *smallNode) lineOf(e *view.Event) nodecode.Line {
-	switch request, _ := e.Subject.(*view.Request); {
-	case e.Kind == view.Ticked && e.Subject != view.StallTimer:
+	switch request := e.Request(); {
+	case e.Kind == view.Ticked && !e.IsTickOf(view.StallTimer):
 		return p.Tick
 	case e.Kind == view.Delivered:
 		return p.Step
@@ -121,7 +121,7 @@ func (p *smallNode) startOfRaft() nodecode.Line {
 	switch e := eventOf(p.ran[view.StartNode], view.Recovered); {
 	case e == nil:
 		return p.Config
-	case e.Count > 0: // the number of peers
+	case e.BootstrapPeerCount() > 0:
 		return p.Bootstrap
 	}
 	return p.Stages[view.StartNode]

@@ -105,7 +105,7 @@ func (p *picture) memberNotes() (notes []paint.Piece) {
 		for _, n := range leaders {
 			note, voters := p.formatVoters(n), len(n.Config.Voters)
 			if !n.Config.Joint() && !p.HasOpenQuestion {
-				note.Text += p.T(", ") + p.F("quorum %d of %d", voters/2+1, voters)
+				note.Text += p.T(", ") + p.F("quorum %d of %d", view.Quorum(voters), voters)
 			}
 			notes = append(notes, note)
 		}

@@ -122,8 +122,8 @@ func (fs *folds) add(s *view.Step) {
 	for i := range s.Events {
 		e := &s.Events[i]
 		lost := e.Kind == view.Lost || e.Kind == view.Dropped
-		m, ok := e.Subject.(*view.Message)
-		if !ok || !lost && e.Kind != view.Delivered {
+		m := e.Message()
+		if m == nil || !lost && e.Kind != view.Delivered {
 			continue
 		}
 		if t := fs.trip(m.ID); t != nil {

@@ -197,9 +197,9 @@ func ended(f *frame.Frame, first, last int) (arrived, lost map[int]bool) {
 			continue
 		}
 		for _, e := range f.Step(i).Events {
-			m, ok := e.Subject.(*view.Message)
+			m := e.Message()
 			switch {
-			case !ok:
+			case m == nil:
 			case e.Kind == view.Delivered:
 				arrived[m.ID] = true
 			case e.Kind == view.Lost, e.Kind == view.Dropped:

@@ -11,7 +11,7 @@ import (
 func (b *builder) send(s *view.Step) {
 	lane, messages := b.laneOf(s.Node), b.withArrows(s)
 	for i := range s.Events { // a recording does not know whether a lost message was sent
-		if m, ok := s.Events[i].Subject.(*view.Message); ok && b.recorded && s.Events[i].Kind == view.Lost && !slices.Contains(messages, m) {
+		if m := s.Events[i].Message(); m != nil && b.recorded && s.Events[i].Kind == view.Lost && !slices.Contains(messages, m) {
 			messages = append(slices.Clip(messages), m)
 		}
 	}
@@ -65,7 +65,7 @@ func sentReady(s *view.Step) *view.Ready {
 		return nil
 	}
 	for i := range s.Events {
-		if rd, ok := s.Events[i].Subject.(*view.Ready); ok && s.Events[i].Kind == view.Sent {
+		if rd := s.Events[i].Ready(); rd != nil && s.Events[i].Kind == view.Sent {
 			return rd
 		}
 	}
@@ -78,7 +78,7 @@ func sentByStatement(s *view.Step) (all *view.Ready) {
 		switch {
 		case e.Kind != view.Sent:
 		case all == nil:
-			all = new(*e.Subject.(*view.Ready))
+			all = new(*e.Ready())
 		default:
 			all.Messages = slices.Concat(all.Messages, e.SentMessages())
 		}
@@ -231,7 +231,7 @@ func (b *builder) end(s *view.Step, i int, how outcome) {
 func loss(s *view.Step, m *view.Message) (how outcome, lost bool) {
 	for i := range s.Events {
 		e := &s.Events[i]
-		if o, ok := e.Subject.(*view.Message); !ok || o.ID != m.ID || e.Kind != view.Lost && e.Kind != view.Dropped {
+		if o := e.Message(); o == nil || o.ID != m.ID || e.Kind != view.Lost && e.Kind != view.Dropped {
 			continue
 		}
 		if to := s.View.Node(m.To); e.Kind == view.Lost && to != nil && to.Down() && s.Links.Between(m.From, m.To) == nil {
@@ -282,8 +282,8 @@ func (b *builder) farthestReceiver(s *view.Step, a *arrow) (farthest int) {
 	farthest = a.to
 	for i := range s.Events {
 		e := &s.Events[i]
-		m, ok := e.Subject.(*view.Message)
-		isLoss := ok && (e.Kind == view.Lost || e.Kind == view.Dropped)
+		m := e.Message()
+		isLoss := m != nil && (e.Kind == view.Lost || e.Kind == view.Dropped)
 		if !isLoss || m.From != a.From || m.Type != a.Type {
 			continue
 		}
@@ -319,7 +319,7 @@ func (b *builder) changeMessage(s *view.Step) {
 	case view.Dropped:
 		b.breakOff(s, b.arrowOf(s.Message), lostOnWay)
 	case view.Duplicated:
-		i := slices.IndexFunc(s.Messages, func(m view.InFlight) bool { return m.ID == int(e.Count) })
+		i := slices.IndexFunc(s.Messages, func(m view.InFlight) bool { return m.ID == e.CopyID() })
 		if i < 0 {
 			return
 		}

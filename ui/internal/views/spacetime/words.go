@@ -5,8 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"go.etcd.io/etcd/raft/v3/raftpb"
-
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/eventlook"
@@ -131,10 +129,10 @@ func (p *picture) shortText(e *view.Event) string {
 	case view.Stopped, view.Ended:
 		return p.f.T("stopped")
 	case view.RoleChanged:
-		if e.Subject == view.Leader {
+		if e.Became(view.Leader) {
 			return p.f.F("leads term %d", e.Term)
 		}
-		return p.f.Say(e.Subject)
+		return p.f.Say(e.Role())
 	case view.TermChanged:
 		return p.f.F("term %d", e.Term)
 	case view.Voted:
@@ -148,7 +146,7 @@ func (p *picture) shortText(e *view.Event) string {
 	case view.TriggeredSnapshot, view.AppliedSnapshot:
 		return p.f.F("snapshot %d", e.Index)
 	case view.ConfigChanged:
-		return p.f.F("applied %s", view.SayData(e.Subject.(*raftpb.Entry)))
+		return p.f.F("applied %s", view.SayData(e.Entry()))
 	case view.Proposed:
 		return p.request(e)
 	case view.Acknowledged:
@@ -156,9 +154,9 @@ func (p *picture) shortText(e *view.Event) string {
 	case view.Abandoned:
 		return p.request(e) + " ✗"
 	case view.LaneStalled:
-		return p.f.F("%s stalls", e.Subject.(view.Lane).Title())
+		return p.f.F("%s stalls", e.Lane().Title())
 	case view.Filled:
-		return "fill " + number(uint64(e.Count))
+		return "fill " + number(uint64(e.EntryCount()))
 	case view.Compared:
 		return "compare"
 	case view.Refused:
@@ -170,9 +168,9 @@ func (p *picture) shortText(e *view.Event) string {
 // request returns what a client asked for: "put x=1". If a read has an answer, it has the value
 // too: "read x=1".
 func (p *picture) request(e *view.Event) string {
-	r, ok := e.Subject.(*view.Request)
+	r := e.Request()
 	switch {
-	case !ok:
+	case r == nil:
 		return p.f.T("request")
 	case r.Kind == view.ReadRequest && r.Found:
 		return r.Brief().Asks() + "=" + r.Brief().Value
