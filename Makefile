@@ -1,7 +1,7 @@
 # `make ci` runs all that CI runs. docs/dev/performance.md says how long it takes.
 
 # RELEASE is the newest release.
-RELEASE = fc5f9183
+RELEASE = d4eedb08
 
 # SCREENS are the packages that run a screen.
 SCREENS = ./ui/screen $(patsubst %/,./%,$(wildcard ui/tools/*/)) ./ui/lessons ./ui/pictures ./internal/class

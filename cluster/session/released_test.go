@@ -112,7 +112,7 @@ func TestReleasedScriptsReplayToTheSameStates(t *testing.T) {
 
 func TestReleasedSessionsWithLoopsAndVersionsLoad(t *testing.T) {
 	t.Parallel()
-	for _, release := range labtest.Sample([]string{"1b4c0dad", "fa2f59df", "a0fe4eb7", "60dc77ce", "1a549184", "8903ad92", "037236a7", "d031c00f", "d6e72e50", "68a9dbd5", "15da7045", "13c8252a", "2dece1d2", "90e240a9", "fc5f9183"}, 10) {
+	for _, release := range labtest.Sample([]string{"1b4c0dad", "fa2f59df", "a0fe4eb7", "60dc77ce", "1a549184", "8903ad92", "037236a7", "d031c00f", "d6e72e50", "68a9dbd5", "15da7045", "13c8252a", "2dece1d2", "90e240a9", "fc5f9183", "d4eedb08"}, 10) {
 		archive, err := txtar.ParseFile("testdata/released/" + release + ".sessions")
 		if err != nil || len(archive.Files) == 0 {
 			t.Fatalf("%s has no sessions: %v", release, err)

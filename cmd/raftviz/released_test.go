@@ -22,7 +22,7 @@ import (
 )
 
 // newestRelease is the commit of the newest release, and the name of its folder.
-const newestRelease = "fc5f9183"
+const newestRelease = "d4eedb08"
 
 // releases returns the folders with the files that the releases wrote: see testdata/released/record.
 func releases(t *testing.T) []string {

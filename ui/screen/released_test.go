@@ -17,7 +17,7 @@ import (
 
 // The command share of the release has written the links: see cmd/raftviz/testdata/released/record.
 func TestReleasedLinksOpen(t *testing.T) {
-	counts := map[string]int{"1b4c0dad": 2, "fa2f59df": 3, "a0fe4eb7": 3, "60dc77ce": 3, "1a549184": 3, "8903ad92": 3, "037236a7": 3, "d031c00f": 3, "d6e72e50": 3, "68a9dbd5": 3, "15da7045": 3, "13c8252a": 3, "2dece1d2": 3, "90e240a9": 3, "fc5f9183": 3}
+	counts := map[string]int{"1b4c0dad": 2, "fa2f59df": 3, "a0fe4eb7": 3, "60dc77ce": 3, "1a549184": 3, "8903ad92": 3, "037236a7": 3, "d031c00f": 3, "d6e72e50": 3, "68a9dbd5": 3, "15da7045": 3, "13c8252a": 3, "2dece1d2": 3, "90e240a9": 3, "fc5f9183": 3, "d4eedb08": 3}
 	for _, release := range labtest.Sample(slices.Sorted(maps.Keys(counts)), 6) {
 		count := counts[release]
 		t.Run(release, func(t *testing.T) { openReleasedLinks(t, release, count) })

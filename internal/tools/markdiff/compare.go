@@ -20,10 +20,7 @@ type marks map[string]mark
 
 // corrections has parts of the reasons, of either program, for the marks that the last release gave wrongly.
 // docs/upgrading.md must name each of them. Empty the list after a release.
-var corrections = []string{
-	// 0.17.0 took such a line for wrong, and stopped before the rest, which can undo the goal.
-	"the line has several commands", "non-breaking or wide space",
-}
+var corrections = []string{}
 
 // difference is a mark that two programs do not agree on.
 type difference struct {
