@@ -29,8 +29,9 @@ type serve struct {
 	look
 	sshserver.Options
 	homework bool
-	// due is the deadline, nil for none.
-	due *time.Time
+	// due is the deadline, nil for none. Without the flag, a resumed class keeps its own.
+	due        *time.Time
+	hasDueFlag bool
 	// hasResumeFlag is set if the teacher has given a value to resume.
 	resume, hasResumeFlag bool
 	// setAside is the class that the teacher has not resumed. It is zero unless its files are kept.
@@ -87,7 +88,8 @@ func newServe(in lang.Language) *cobra.Command {
 			if s.homework && len(args) == 0 {
 				return say.Errorf("serve: --homework needs a lesson: raftviz serve --homework NAME|FILE|DIR")
 			}
-			if c.Flags().Changed("due") {
+			s.hasDueFlag = c.Flags().Changed("due")
+			if s.hasDueFlag && due != "none" {
 				if s.due, err = parseDue(s.Language, "serve", due); err != nil {
 					return err
 				}
@@ -100,7 +102,7 @@ func newServe(in lang.Language) *cobra.Command {
 	flags.StringVar(&s.Address, "listen", "127.0.0.1:2222", in.T("listen at `ADDRESS`; :2222 lets other machines connect"))
 	flags.StringVar(&s.AuthorizedKeys, "keys", "", in.T("let only users in whose keys are in `FILE`, which has the format of authorized_keys"))
 	flags.StringVar(&s.HandIn, "hand-in", "", in.T("collect solved tasks, and sessions from :hand-in, in the folder `DIR`"))
-	flags.StringVar(&due, "due", "", in.T("show students the deadline `TIME`, and tell them if their work is late; give grade the same --due"))
+	flags.StringVar(&due, "due", "", in.T("show students the deadline `TIME`, and tell them if their work is late; none ends the deadline of a resumed class"))
 	flags.BoolVar(&s.AsksCode, "code", false, in.T("ask for the code also on this machine, for example if a tunnel ends here"))
 	flags.BoolVar(&s.homework, "homework", false, in.T("do not present the lesson; students take it on their own"))
 	flags.BoolVar(&s.resume, "resume", false, in.T("go on with the saved class without asking; --resume=false begins a new one"))
@@ -136,7 +138,12 @@ func (s *serve) run(ctx context.Context, args []string) error {
 	if err := s.keep(server, lessons.name()); err != nil {
 		return err
 	}
-	server.Hall.Join, server.Hall.Start.Due = s.join(server), s.due
+	server.Hall.Join = s.join(server)
+	if s.hasDueFlag {
+		server.Hall.SetDue(s.due)
+	} else if kept := server.Hall.Start.Due; kept != nil {
+		printDue(s.Language, *kept)
+	}
 	return s.reportEnd(server.Hall, s.hold(ctx, server, lessons))
 }
 

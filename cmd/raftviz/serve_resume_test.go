@@ -81,7 +81,7 @@ func TestServeResumesWithoutATerminalAlsoAfterAYear(t *testing.T) {
 	endServer(other, syscall.SIGTERM)
 
 	server, resumed := startWithoutTerminal(t, dir, "--listen", address)
-	if resumed != code || len(files) != 2 {
+	if resumed != code || len(files) != 3 { // the class, its journal and the place
 		t.Fatalf("the code was %s, and is %s; the files were %v", code, resumed, files)
 	}
 	anna, _ = logIn(t, address, place, "")

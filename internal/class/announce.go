@@ -55,7 +55,8 @@ func (g *guest) isBeingRestored() bool { return g.isReturning || g.reopens > 0 |
 func (g *guest) askName(m *screen.Model) {
 	if g.lacksName && len(g.news) == 0 {
 		g.lacksName = !askName(m, func(name string) error {
-			defer g.saveVote()
+			defer g.saving.skip()
+			defer g.hall.changed()
 			return g.student.SetName(name)
 		})
 	}

@@ -15,7 +15,7 @@ import (
 
 // readAnswers brings the file of the answers up to date, and returns its lines by their second cell.
 func (c *savedClass) readAnswers() map[string]string {
-	c.hall.solveHomework()
+	c.hall.solveAhead()
 	c.hall.keepAnswers(&writer{hall: c.hall, file: c.hall.files.Class()})
 	rows := map[string]string{}
 	for line := range strings.Lines(c.readScores("answers.csv")) {
@@ -40,7 +40,7 @@ func beginPollAsHomework(t *testing.T) *savedClass {
 	c := beginSavedClass(t, nil)
 	c.homework = []*walkthrough.Lesson{pollLesson(t)}
 	c.hall.SetHomework(c.homework)
-	c.hall.solveHomework()
+	c.hall.solveAhead()
 	return c
 }
 

@@ -5,6 +5,8 @@ import (
 	"testing"
 	"time"
 
+	"raftviz/ui/lessons/journal"
+	"raftviz/ui/lessons/lessonstate"
 	"raftviz/walkthrough"
 )
 
@@ -18,19 +20,26 @@ func (c *savedClass) readTimes() []string {
 	return cells[len(cells)-strings.Count(lines[0], " (time)"):]
 }
 
+// castAt gives a place a vote from another time. option counts from 1.
+func (h *Hall) castAt(q asked, place, option int, at time.Time) {
+	e := q.step().Event(journal.Answered, place, lessonstate.ChoiceOf(option-1))
+	e.Time = at
+	h.votes.note(e)
+}
+
 // castAt gives the first place a vote from an earlier time on the first question.
 func (c *savedClass) castAt(option int, at time.Time) {
-	c.hall.votes.restoreVote(asked{c.homework[0].Key(), 0}, 1, 1<<(option-1), at)
+	c.hall.castAt(asked{c.homework[0].Key(), 0}, 1, option, at)
 }
 
 func TestStudentsSeeTheDeadline(t *testing.T) {
 	c := beginPollAsHomework(t)
-	c.hall.Start.Due = &future
+	c.hall.SetDue(&future)
 	anna := c.join("anna")
 	anna.Shows("due 2120-03-21 17:00 UTC")
 	anna.Enter("walk poll")
 	anna.Press("1")
-	anna.Shows("due 03-21 17:00")
+	anna.Shows("due 2120-03-21 17:00 UTC")
 	anna.Lacks("late")
 	if want := "--due 2120-03-21T17:00:00Z"; !strings.Contains(c.hall.Start.formatCommand(), want) {
 		t.Errorf("%q lacks %q", c.hall.Start.formatCommand(), want)
@@ -52,7 +61,7 @@ func TestAnAnswerHasItsTimeAlsoAfterARestart(t *testing.T) {
 
 func TestALateAnswerIsCalledLateAndReplacesNoPunctualOne(t *testing.T) {
 	c := beginPollAsHomework(t)
-	c.hall.Start.Due = &past
+	c.hall.SetDue(&past)
 	anna := c.join("anna")
 	c.castAt(1, past)
 	anna.Enter("walk poll")
@@ -63,7 +72,7 @@ func TestALateAnswerIsCalledLateAndReplacesNoPunctualOne(t *testing.T) {
 	anna.Press("2", " ")
 	c.jump(anna, pollQuestions, " ")
 	anna.Shows("late answers: 1")
-	if got := c.readAnswers()["1"]; got != ",1,1,1+2,2,2" {
+	if got := c.readAnswers()["1"]; got != ",1,1,1+2,1,2" { // the late answer is no part of the score
 		t.Errorf("the row is %q", got)
 	}
 }
@@ -72,7 +81,7 @@ func TestALateHandInIsCalledLate(t *testing.T) {
 	for due, isLate := range map[time.Time]bool{past: true, future: false} {
 		c := beginSavedClass(t, nil)
 		c.hall.SetHomework([]*walkthrough.Lesson{week5(t)})
-		c.hall.Start.Due = &due
+		c.hall.SetDue(&due)
 		ben := c.join("ben")
 		ben.Enter("walk week5")
 		ben.Press("1", " ")
@@ -93,16 +102,12 @@ func TestALateHandInIsCalledLate(t *testing.T) {
 	}
 }
 
-func TestAGivenPlaceKeepsItsPunctualAnswer(t *testing.T) {
+func TestAResumedClassKeepsItsDeadlineUntilItIsEnded(t *testing.T) {
 	c := beginPollAsHomework(t)
-	c.hall.Start.Due = &past
-	q := asked{c.homework[0].Key(), 0}
-	for at, want := range map[time.Time]int{past: 1, past.Add(time.Second): 2} {
-		c.castAt(1, at)
-		c.hall.votes.restoreVote(q, 2, 2, future)
-		c.hall.votes.merge(1, 2, c.hall.isLate)
-		if got := c.hall.votes.choicesOn(q); int(got[2]) != want {
-			t.Errorf("with an old answer at %v, the votes are %v", at, got)
-		}
-	}
+	c.hall.SetDue(&future)
+	c.restart(c.join("anna"))
+	c.join("anna").Shows("due 2120-03-21 17:00")
+	c.hall.SetDue(nil)
+	c.restart()
+	c.join("anna").Lacks("due 2120")
 }

@@ -2,9 +2,13 @@ package class
 
 import (
 	"maps"
+	"path/filepath"
+	"slices"
+	"strings"
 	"sync"
 
 	"raftviz/ui/lessons"
+	"raftviz/ui/lessons/journal"
 	"raftviz/ui/lessons/lessonstate"
 	"raftviz/walkthrough"
 )
@@ -19,9 +23,9 @@ func (h *Hall) SetLessons(all []*walkthrough.Lesson) {
 	}
 }
 
-// followEdits calls followEdit for each lesson that a resumed class names, and for each of the teacher.
+// followEdits calls followEdit for each lesson that a resumed class names, and for each of the teacher. No guest has come yet.
 func (h *Hall) followEdits() {
-	for key := range maps.Clone(h.outlines) {
+	for _, key := range slices.AppendSeq(h.votes.class.ListLessons(), maps.Keys(h.outlines)) {
 		if l := lessons.Find(key, "en", h.lessons); l != nil {
 			h.followEdit(l)
 		}
@@ -37,15 +41,24 @@ func (h *Hall) followEdit(l *walkthrough.Lesson) {
 	e := lessonEdit{key, lessonstate.Compare(h.outlines[key], now)}
 	h.outlines[key] = now
 	h.solvers[key] = sync.OnceValue(func() []lessonstate.Choice { return solve(l) })
+	h.votes.noteVersion(versionOf(key, l, h.lessons, now))
 	if e.KeepsNumbers() {
 		return
 	}
-	h.votes.followEdit(e)
 	for _, s := range h.seats {
 		s.guest.solutions = renumber(e, s.guest.solutions)
 	}
 	before := h.presented.get()
 	h.presented.set(presented{e.findPosition(before.position), e.findBallot(before.ballot)})
+}
+
+// versionOf returns the event for a version of a lesson. l is nil if the lesson is gone.
+func versionOf(key string, l *walkthrough.Lesson, ofTeacher []*walkthrough.Lesson, outline lessonstate.Outline) journal.Event {
+	name := strings.TrimSuffix(filepath.Base(key), ".md")
+	if l != nil {
+		name = l.NameAmong(ofTeacher)
+	}
+	return journal.Event{Kind: journal.LessonVersion, Lesson: key, Name: name, Outline: outline}
 }
 
 // editSince returns the edit from the outline in the file of a place to the version of the lesson that the hall counts in.

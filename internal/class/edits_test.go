@@ -127,8 +127,8 @@ func (s seated) follow() {
 
 // listVotes returns the texts of the options for which the class has voted.
 func (c *savedClass) listVotes() (texts []string) {
-	for q, votes := range c.hall.votes.polls {
-		for _, choice := range votes.choices {
+	for _, q := range c.hall.votes.listVoted() {
+		for _, choice := range c.hall.votes.choicesOn(q) {
 			texts = append(texts, walkthrough.Block{Spans: c.lesson.Steps[q.Step].Question.Options[choice.Options()[0]].Text}.String())
 		}
 	}
@@ -341,15 +341,10 @@ func TestTheTeacherLearnsOfChangesAndDamageBeforeTheQuestion(t *testing.T) {
 	if c.checkSaid("student 1 · Anna", "student 2 · no name yet"); strings.Contains(c.said, "warning") {
 		t.Errorf("the start says %s", c.said)
 	}
-	c.readAnswers()
-	answers := c.hall.answers
 	d.steps[1].changeMeaning(rand.New(rand.NewPCG(1, 1)))
 	c.lesson = d.parse(t)
 	c.restart()
 	c.checkSaid("the lesson has changed", `the question of "Fruit" has changed, so its votes are dropped`)
-	if answers.Name == "" || c.hall.answers.Name == answers.Name {
-		t.Errorf("the class goes on with the file %q, which has the dropped votes", answers.Name)
-	}
 
 	class, ben := string(c.hall.files.Class()), string(c.hall.files.Place("ben"))
 	if err := cmp.Or(os.Truncate(class, 20), os.Truncate(ben, 20)); err != nil {

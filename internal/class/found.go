@@ -11,6 +11,7 @@ import (
 	"raftviz/internal/class/classfile"
 	"raftviz/internal/class/handin"
 	"raftviz/ui/lessons"
+	"raftviz/ui/lessons/journal"
 	"raftviz/ui/lessons/lessonstate"
 	"raftviz/walkthrough"
 )
@@ -25,6 +26,9 @@ type foundClass struct {
 	stored storedClass
 	unread error
 	places []foundPlace
+	// journal is nil only for the zero value. unreadLines has the numbers of the lines that its file has lost.
+	journal     *journal.Class
+	unreadLines []int
 }
 
 // foundPlace is a saved place without its screens. unread says why its file cannot be used.
@@ -32,19 +36,21 @@ type foundPlace struct {
 	file    classfile.File
 	changed time.Time
 	number  int
-	student handin.Saved
-	votes   []storedVote
-	// outlines has the lessons in which the votes count.
+	// isRenumbered is set if the file has no number, or that of another place.
+	isRenumbered bool
+	student      handin.Saved
+	// votes are those of a release up to 0.18.0, and outlines has the lessons in which they count.
+	votes    []storedVote
 	outlines outlines
 	unread   error
 }
 
-func readClass(folder classfile.Folder, ofTeacher []*walkthrough.Lesson) foundClass {
+func readClass(folder classfile.Folder, ofTeacher []*walkthrough.Lesson) (foundClass, error) {
 	found, guessed := foundClass{folder: folder, changed: folder.Changed()}, outlines{}
 	for _, file := range folder.Places() {
 		var p placeFile
 		unread := file.Read(&p)
-		found.places = append(found.places, foundPlace{file, file.Changed(), p.Number, p.Student, p.Votes, p.Outlines, unread})
+		found.places = append(found.places, foundPlace{file, file.Changed(), p.Number, false, p.Student, p.Votes, p.Outlines, unread})
 		guessOutlines(p, ofTeacher, guessed)
 	}
 	numberPlaces(found.places)
@@ -56,7 +62,22 @@ func readClass(folder classfile.Folder, ofTeacher []*walkthrough.Lesson) foundCl
 	if found.stored.Outlines == nil {
 		found.stored.Outlines, found.stored.Guessed = guessed, guessed
 	}
-	return found
+	return found, found.readJournal(ofTeacher)
+}
+
+// readJournal fails if the journal exists and cannot be read, because a class that went on would lose its votes.
+func (c *foundClass) readJournal(ofTeacher []*walkthrough.Lesson) error {
+	events, unread, err := journal.Read(journalIn(c.folder))
+	if err != nil && classfile.File(journalIn(c.folder)).Exists() {
+		return say.Errorf("the journal of the saved class cannot be read: %w", err)
+	}
+	c.unreadLines = unread
+	if classes := journal.Replay(events); classes != nil {
+		c.journal = classes[0]
+	} else {
+		c.journal = migrateVotes(c, ofTeacher)
+	}
+	return nil
 }
 
 // guessOutlines adds what the screens of a place of 0.13.0 say about edited lessons.
@@ -81,7 +102,7 @@ func numberPlaces(places []foundPlace) {
 	for i := range places {
 		if isTaken[places[i].number] {
 			highest++
-			places[i].number = highest
+			places[i].number, places[i].isRenumbered = highest, true
 		}
 		isTaken[places[i].number] = true
 	}
@@ -121,6 +142,9 @@ func (h *Hall) DescribeSaved() (lines []*say.Text) {
 		warnings = append(warnings, say.New("warning: %s cannot be used: %s; the students keep their work, but the code is new and the lesson begins again",
 			say.Printable(string(h.found.folder.Class())), say.OfError(h.found.unread)))
 	}
+	if unread := h.found.unreadLines; unread != nil {
+		warnings = append(warnings, say.New("warning: these lines of %s are damaged, and do not count: %s", say.Printable(journalIn(h.found.folder)), say.Join(unread, ", ")))
+	}
 	return slices.Concat(lines, warnings, h.describeEdits(), h.describeDroppedVotes())
 }
 
@@ -151,14 +175,17 @@ func describeEdit(key string, e lessonstate.Edit) []*say.Text {
 
 // describeDroppedVotes returns a line for each question whose saved votes do not fit today's lesson.
 func (h *Hall) describeDroppedVotes() (lines []*say.Text) {
-	isNamed := map[storedStep]bool{}
-	for _, p := range h.found.places {
-		for _, v := range p.votes {
-			outline := h.savedOutline(p.outlines, v.Lesson)
-			if _, choice := h.findVote(p.outlines, v); choice == 0 && !isNamed[v.storedStep] && v.Step < len(outline) {
-				isNamed[v.storedStep] = true
-				lines = append(lines, say.New("  %s", say.New("the question of %q has changed, so its votes are dropped", say.Printable(outline[v.Step].Title))))
+	saved := h.found.journal
+	for _, edited := range journal.Replay(saved.Events) { // a copy
+		for _, key := range edited.ListLessons() {
+			if l := lessons.Find(key, "en", h.lessons); l != nil {
+				edited.Append(versionOf(key, l, h.lessons, lessonstate.OutlineOf(l)))
 			}
+		}
+		isOld := func(a journal.DroppedAnswer) bool { return a.Number <= saved.Events[len(saved.Events)-1].Number }
+		titles := say.Each(slices.DeleteFunc(edited.ListDropped(), isOld), func(a journal.DroppedAnswer) string { return a.Title })
+		for _, title := range slices.Compact(titles) {
+			lines = append(lines, say.New("  %s", say.New("the question of %q has changed, so its votes are dropped", say.Printable(title))))
 		}
 	}
 	return lines

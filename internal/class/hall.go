@@ -7,7 +7,7 @@
 //   - A seat runs the screens of one guest. It outlasts a connection, and ends when it is idle or the server ends.
 //   - A place is what belongs to one guest and outlasts their seat: number, name, votes, progress and commands. It has a file,
 //     and a secret or a key opens it. A name never does.
-//   - The ledger has the votes of all places, and the one rule for them.
+//   - The ledger appends the answers, results, names and hand-ins to the journal. Package journal has the one rule for scores.
 //   - A shelf (session.Shelf) has the commands of one screen without its clusters. A restore runs them again.
 //   - A stage is what the visible screen of the presenter or of a guest shows. A screen with the mode follows shows another's.
 //
@@ -30,6 +30,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/internal/class/classfile"
 	"raftviz/internal/class/handin"
+	"raftviz/ui/lessons/journal"
 	"raftviz/ui/lessons/lessonstate"
 	"raftviz/ui/screen"
 	"raftviz/ui/screen/cmdrunner"
@@ -75,7 +76,7 @@ type Hall struct {
 	changes published[int]
 	// warning is a problem of the server that the teacher must solve, nil for none.
 	warning published[*say.Text]
-	votes   ledger
+	votes   *ledger
 
 	mu    sync.Mutex
 	seats []*Seat
@@ -107,15 +108,19 @@ type asked struct {
 	Step   int
 }
 
+func (q asked) step() journal.Step { return journal.Step(q) }
+
 func askedIn(w *lessonstate.Walk) asked { return asked{w.Lesson.Key(), w.Step} }
 
 // NewHall returns a hall. Commands of at most n guests run at the same time.
 func NewHall(n int) *Hall {
-	return &Hall{
-		turns: cmdrunner.NewTurns(n), memory: heapguard.New(), folder: handin.New("", nil),
-		votes: ledger{polls: map[asked]*poll{}}, outlines: outlines{}, solvers: map[string]func() []lessonstate.Choice{}, saving: newSaveDelay(),
+	h := &Hall{
+		turns: cmdrunner.NewTurns(n), memory: heapguard.New(), outlines: outlines{}, solvers: map[string]func() []lessonstate.Choice{}, saving: newSaveDelay(),
 		keys: map[string]GuestKey{}, places: map[classfile.File]*place{}, failures: map[classfile.File]failure{},
 	}
+	h.votes = newLedger(h.saving.skip)
+	h.folder = handin.New("", nil, h.votes.note)
+	return h
 }
 
 // SetHomework offers lessons to the guests of a hall without a presenter. Call it before NewSeat.

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"raftviz/ui/lessons"
-	"raftviz/ui/lessons/lessonstate"
 	"raftviz/walkthrough"
 )
 
@@ -62,10 +61,10 @@ func TestWalkPrefersTheLessonsOfTheFolder(t *testing.T) {
 func TestTheColumnsOfAnswersFollowTheLecture(t *testing.T) {
 	c, _ := presentFolder(t, "01-replication", "02-quiz", "03-members", "04-quiz")
 	for _, key := range []string{"election", "tour"} {
-		c.hall.votes.restoreVote(asked{key, 1}, 1, lessonstate.ChoiceOf(0), past)
+		c.hall.castAt(asked{key, 1}, 1, 1, past)
 	}
 	for _, l := range c.hall.lessons {
-		c.hall.votes.restoreVote(asked{l.Key(), 0}, 1, lessonstate.ChoiceOf(0), past)
+		c.hall.castAt(asked{l.Key(), 0}, 1, 1, past)
 	}
 	const want = "student,place,replication 1: Why (right: 1),'02-quiz 1: Why (right: 1),members 1: Why (right: 1),'04-quiz 1: Why (right: 1)," +
 		"tour 2 (right: unknown),election 2 (right: unknown),score,"
@@ -74,7 +73,7 @@ func TestTheColumnsOfAnswersFollowTheLecture(t *testing.T) {
 	}
 }
 
-func TestOnlyTheFirstStartAfterAnEditBeginsAnotherFileOfAnswers(t *testing.T) {
+func TestTheExportLosesTheVotesThatAnEditHasDropped(t *testing.T) {
 	c := beginSavedClass(t, pollLesson(t))
 	anna := c.join("anna")
 	anna.Press("1")
@@ -91,7 +90,7 @@ func TestOnlyTheFirstStartAfterAnEditBeginsAnotherFileOfAnswers(t *testing.T) {
 		c.readAnswers()
 		c.restart()
 	}
-	if files, _ := filepath.Glob(filepath.Join(c.handIns, "*.csv")); len(files) != 2 {
-		t.Errorf("the files are %q", files)
+	if files, _ := filepath.Glob(filepath.Join(c.handIns, "*.csv")); len(files) != 1 || c.readAnswers()["1"] != ",1,1,0,1" {
+		t.Errorf("the files are %q, and the first has %q", files, c.readAnswers())
 	}
 }

@@ -1,116 +1,127 @@
 package class
 
 import (
+	"crypto/rand"
 	"maps"
 	"slices"
 	"sync"
 	"time"
 
+	"raftviz/ui/lessons/journal"
 	"raftviz/ui/lessons/lessonstate"
 )
 
-// ledger owns the votes of a class. A vote belongs to a place and a question. It stands until the student changes it, and it
-// is frozen when the answer is first shown. The bars, the last page and each score are computed from these votes alone.
+// ledger appends the events of a class to its journal, and answers the screens' questions about them. The bars, the last
+// page and each score come from these events alone.
 //
-// Any goroutine may use it, also one that holds the lock of the hall.
+// Any goroutine may use it, also one that holds the lock of the hall or of the folder.
 type ledger struct {
 	mu    sync.Mutex
-	polls map[asked]*poll
+	class *journal.Class
+	files journalFiles
+	now   func() time.Time
+	// versions has today's version of each lesson. The journal gets it with the first event about that lesson.
+	versions map[string]journal.Event
+	// inRound has the places that have voted on a question since its last round began.
+	inRound map[asked]map[int]bool
+	// changed is called after each new event.
+	changed func()
 }
 
-// poll has the votes on one question.
-type poll struct {
-	// choices has the votes by the number of their place. None is zero.
-	choices map[int]lessonstate.Choice
-	// times has when each of them was cast, in whole seconds. That is zero for a vote of a release up to 0.17.0.
-	times map[int]time.Time
-	// inRound has the places that have voted since the last round began.
-	inRound map[int]bool
-	outcome
-}
-
-// counts reports whether the question is a part of the scores. One without any vote counts for nobody.
-func (p poll) counts() bool { return p.right != 0 && len(p.choices) > 0 }
-
-// outcome is what the presenter has decided about a poll. It is zero while the poll takes votes.
-type outcome struct {
-	isFrozen bool
-	// right is zero until the presenter has shown the answer. In homework, it is known from the start.
-	right lessonstate.Choice
-}
-
-// pollOf returns the poll of a question, which can be a new one. The caller holds l.mu.
-func (l *ledger) pollOf(q asked) *poll {
-	if l.polls[q] == nil {
-		l.polls[q] = &poll{choices: map[int]lessonstate.Choice{}, times: map[int]time.Time{}, inRound: map[int]bool{}}
+func newLedger(changed func()) *ledger {
+	return &ledger{
+		class: journal.NewClass(newClassID()), now: time.Now, changed: changed,
+		versions: map[string]journal.Event{}, inRound: map[asked]map[int]bool{},
 	}
-	return l.polls[q]
 }
 
-// cast sets the vote of a place, and reports false if it is too late. Zero takes the vote back.
-func (l *ledger) cast(q asked, place int, c lessonstate.Choice, now time.Time) (isTaken bool) {
+func newClassID() string { return rand.Text()[:8] }
+
+// note records an event, unless it is no news or exceeds the share of its student.
+func (l *ledger) note(e journal.Event) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	p := l.pollOf(q)
-	if p.isFrozen {
-		return false
+	l.record(e)
+}
+
+// record is note for a caller that holds l.mu. If the share is exceeded, it returns how long the student must wait.
+func (l *ledger) record(e journal.Event) (pause time.Duration) {
+	if e.Time.IsZero() {
+		e.Time = l.now()
 	}
-	if c != p.choices[place] { // a second press of the same key must not make the vote late
-		p.times[place] = now
+	if !l.class.IsNews(e) {
+		return 0
 	}
-	delete(p.choices, place)
-	delete(p.inRound, place)
-	if c != 0 {
-		p.choices[place], p.inRound[place] = c, true
+	pause = l.class.Pause(e)
+	if pause > 0 {
+		return pause
 	}
-	return true
+	if version, isKnown := l.versions[e.Lesson]; isKnown && e.Kind != journal.LessonVersion && !l.class.HasLesson(e.Lesson) {
+		l.record(version)
+	}
+	l.class.Append(e)
+	l.files.catchUp(l.class)
+	l.changed()
+	return 0
+}
+
+// noteVersion takes today's version of a lesson. The polls get its numbers, and those of changed questions are dropped.
+func (l *ledger) noteVersion(version journal.Event) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.versions[version.Lesson] = version
+	if l.class.HasLesson(version.Lesson) && l.class.IsNews(version) {
+		l.record(version)
+		maps.DeleteFunc(l.inRound, func(q asked, _ map[int]bool) bool { return q.Lesson == version.Lesson })
+	}
+}
+
+// cast records the vote of a place. Zero takes the vote back. isOpen is false if the place has seen the result. If pause is
+// not 0, the student has changed this vote too often, and must repeat it later.
+func (l *ledger) cast(q asked, place int, c lessonstate.Choice) (isOpen bool, pause time.Duration) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.class.IsShown(q.step(), place) {
+		return false, 0
+	}
+	pause = l.record(q.step().Event(journal.Answered, place, c))
+	if l.inRound[q] == nil {
+		l.inRound[q] = map[int]bool{}
+	}
+	l.inRound[q][place] = true
+	return true, pause
 }
 
 // beginRound asks a question again. The votes stand.
 func (l *ledger) beginRound(q asked) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	clear(l.pollOf(q).inRound)
+	delete(l.inRound, q)
 }
 
 // countRound returns how many of the votes on a question are of its last round.
-func (l *ledger) countRound(q asked) int {
+func (l *ledger) countRound(q asked) (count int) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return len(l.pollOf(q).inRound)
+	for place := range l.class.Choices(q.step()) {
+		if l.inRound[q][place] {
+			count++
+		}
+	}
+	return count
 }
 
-// setRight gives a question of the homework its right answer.
+// setRight records the right answer to a question, unless that is zero.
 func (l *ledger) setRight(q asked, right lessonstate.Choice) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.pollOf(q).right = right
-}
-
-// copyVoted returns a copy of each poll that has votes.
-func (l *ledger) copyVoted() map[asked]poll {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	polls := map[asked]poll{}
-	for q, p := range l.polls {
-		if len(p.choices) > 0 {
-			polls[q] = poll{choices: maps.Clone(p.choices), times: maps.Clone(p.times), outcome: p.outcome}
-		}
+	e := q.step().Event(journal.RightAnswer, 0, right)
+	if outline := l.versions[q.Lesson].Outline; q.Step < len(outline) {
+		e.Title = outline[q.Step].Title
 	}
-	return polls
-}
-
-// restoreVote takes over a vote that the files of a class have.
-func (l *ledger) restoreVote(q asked, place int, c lessonstate.Choice, at time.Time) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.pollOf(q).choices[place], l.pollOf(q).times[place] = c, at
-}
-
-func (l *ledger) setOutcome(q asked, o outcome) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.pollOf(q).outcome = o
+	if right != 0 {
+		l.record(e)
+	}
 }
 
 // freeze ends a vote whose answer is shown. An answer that no student has voted on or can see freezes nothing, so a teacher
@@ -118,125 +129,98 @@ func (l *ledger) setOutcome(q asked, o outcome) {
 func (l *ledger) freeze(q asked, hasAudience bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	p := l.pollOf(q)
-	p.isFrozen = p.isFrozen || len(p.choices) > 0 || hasAudience
+	if hasAudience || l.class.HasAnswers(q.step()) {
+		l.record(q.step().Event(journal.ResultShown, 0, 0))
+	}
 }
 
 // freezeVoted freezes each question that has votes, if wanted is true for it.
 func (l *ledger) freezeVoted(wanted func(asked) bool) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	for q, p := range l.polls {
-		if len(p.choices) > 0 && wanted(q) {
-			p.isFrozen = true
+	for _, q := range l.listVoted() {
+		if wanted(q) {
+			l.freeze(q, false)
 		}
 	}
 }
 
 // noteRight gives the frozen polls of a lesson their right answers. done has the results of its steps that have run.
 func (l *ledger) noteRight(lesson string, done []lessonstate.Result) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
 	for step, result := range done {
-		if p := l.polls[asked{lesson, step}]; p != nil && p.isFrozen && result.Right != 0 {
-			p.right = result.Right
+		if q := (asked{lesson, step}); result.Right != 0 && l.isFrozen(q) {
+			l.setRight(q, result.Right)
 		}
 	}
-}
-
-// merge moves the votes of a place to the one that it is given to. That one keeps its own, which are newer, unless only they are late.
-func (l *ledger) merge(from, to int, isLate func(time.Time) bool) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	for _, p := range l.polls {
-		isOnlyNewLate := isLate(p.times[to]) && !isLate(p.times[from])
-		if p.choices[from] != 0 && (p.choices[to] == 0 || isOnlyNewLate) {
-			p.choices[to], p.times[to] = p.choices[from], p.times[from]
-		}
-		delete(p.choices, from)
-		delete(p.inRound, from)
-	}
-}
-
-// followEdit gives the polls the numbers of an edited lesson, and drops those whose question has changed.
-func (l *ledger) followEdit(e lessonEdit) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	for q, p := range l.polls {
-		for place, c := range p.choices {
-			p.choices[place] = e.findChoice(q, c)
-		}
-		maps.DeleteFunc(p.choices, func(_ int, c lessonstate.Choice) bool { return c == 0 })
-		p.right = e.findChoice(q, p.right)
-	}
-	l.polls = renumber(e, l.polls)
 }
 
 func (l *ledger) isFrozen(q asked) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return l.polls[q] != nil && l.polls[q].isFrozen
+	return l.class.IsShown(q.step(), 0)
+}
+
+// listVoted returns the questions that have votes.
+func (l *ledger) listVoted() (voted []asked) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for _, s := range l.class.ListSteps() {
+		if l.class.HasAnswers(s) {
+			voted = append(voted, asked(s))
+		}
+	}
+	return voted
 }
 
 // choicesOn returns the votes on a question, by place.
 func (l *ledger) choicesOn(q asked) map[int]lessonstate.Choice {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return maps.Clone(l.pollOf(q).choices)
+	return l.class.Choices(q.step())
 }
 
-// choicesOf returns the votes of a place, and their times.
-func (l *ledger) choicesOf(place int) (map[asked]lessonstate.Choice, map[asked]time.Time) {
+// answersOf returns the votes of a place.
+func (l *ledger) answersOf(place int) map[asked]journal.Answer {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	choices, times := map[asked]lessonstate.Choice{}, map[asked]time.Time{}
-	for q, p := range l.polls {
-		if c := p.choices[place]; c != 0 {
-			choices[q], times[q] = c, p.times[place]
+	answers := map[asked]journal.Answer{}
+	for _, s := range l.class.ListSteps() {
+		if a := l.class.Answer(s, place); a.Choice != 0 {
+			answers[asked(s)] = a
 		}
 	}
-	return choices, times
+	return answers
 }
 
-// sheetOf returns the votes of a place in a lesson, and the right answers to the questions that count.
-func (l *ledger) sheetOf(place int, lesson string) lessonstate.Sheet {
+// sheetOf returns the votes of a place in a lesson, and the right answers to the questions that anybody has answered. In a
+// presented lesson, these are only the frozen ones.
+func (l *ledger) sheetOf(place int, lesson string, isHomework bool) lessonstate.Sheet {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	s := lessonstate.Sheet{Right: map[int]lessonstate.Choice{}, Answers: map[int]lessonstate.Choice{}}
-	for q, p := range l.polls {
-		if q.Lesson != lesson {
+	c, sheet := l.class, lessonstate.Sheet{Right: map[int]lessonstate.Choice{}, Answers: map[int]lessonstate.Choice{}}
+	for _, s := range c.ListSteps() {
+		if s.Lesson != lesson {
 			continue
 		}
-		if p.choices[place] != 0 {
-			s.Answers[q.Step] = p.choices[place]
+		if a := c.Answer(s, place); a.Choice != 0 {
+			sheet.Answers[s.Step] = a.Choice
 		}
-		if p.counts() {
-			s.Right[q.Step] = p.right
+		isJudged := c.Right(s) != 0 && (isHomework || c.IsShown(s, 0))
+		if isJudged && c.HasAnswers(s) {
+			sheet.Right[s.Step] = c.Right(s)
 		}
 	}
-	return s
+	return sheet
 }
 
-// listOutcomes returns the outcome of each frozen poll.
-func (l *ledger) listOutcomes() map[asked]outcome {
+// listDropped returns the votes of a place that edits have dropped, the newest edit first.
+func (l *ledger) listDropped(place int) []journal.DroppedAnswer {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	outcomes := map[asked]outcome{}
-	for q, p := range l.polls {
-		if p.isFrozen {
-			outcomes[q] = p.outcome
-		}
-	}
-	return outcomes
+	return slices.DeleteFunc(l.class.ListDropped(), func(a journal.DroppedAnswer) bool { return a.Place != place })
 }
 
-// listScoredLessons returns the sorted keys of the lessons that have a question which counts.
-func (l *ledger) listScoredLessons() []string {
-	lessons := map[string]bool{}
-	for q, p := range l.copyVoted() {
-		if p.counts() {
-			lessons[q.Lesson] = true
-		}
-	}
-	return slices.Sorted(maps.Keys(lessons))
+// score returns the scores at the deadline of the class.
+func (l *ledger) score() journal.Scores {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return journal.Score([]*journal.Class{l.class}, l.class.Due)
 }

@@ -9,6 +9,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/internal/class/classfile"
 	"raftviz/internal/class/handin"
+	"raftviz/ui/lessons/journal"
 )
 
 // This file knows the saved places of a class, also those without a seat. The teacher can give one to another seat.
@@ -92,7 +93,7 @@ func (h *Hall) notePlace(s *Seat, isRestored bool) {
 
 // noteContent notes whether a place is empty.
 func (h *Hall) noteContent(file classfile.File, p placeCopy) {
-	work := len(p.Progress) + len(p.Votes) + len(p.Solutions) + len(p.Open) + len(p.Closed)
+	work := len(p.Progress) + len(h.votes.answersOf(p.Number)) + len(p.Solutions) + len(p.Open) + len(p.Closed)
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.places[file].isEmpty = work == 0 && p.Student.Name == ""
@@ -171,7 +172,7 @@ func (h *Hall) IsRestored(student int) bool {
 const giveTime = 10 * time.Second
 
 // GivePlace gives the saved place of a student who is not connected to one who is. Both are numbers of students without a
-// key. The places are merged, and the receiver's answers and votes win. The secret of the given place then leads nowhere.
+// key. The places are merged, and their answers count as those of one place. The secret of the given place then leads nowhere.
 func (h *Hall) GivePlace(from, to int) error {
 	receivers := h.selectPlaces(func(p place) bool { return p.number == to && p.isConnected() })
 	if len(receivers) == 0 {
@@ -250,7 +251,7 @@ func (s *Seat) adopt(given place) error {
 				g.tell(say.New("What you have done in the new place is on the screen below. To go on there, leave this screen, which gives up its moves."))
 			}
 			g.replaces = append(g.replaces, file)
-			g.hall.votes.merge(given.number, g.number, g.hall.isLate)
+			g.hall.votes.note(journal.Event{Kind: journal.Merged, Place: g.number, From: given.number})
 			g.hall.changed()
 			g.load(p, file)
 			g.restoreAnswers(s.screens.All())

@@ -195,9 +195,8 @@ func TestReleasedClassOfTheCourseResumes(t *testing.T) {
 		t.Logf("the tour has her question: %v; her task: %v", question >= 0, task >= 0)
 
 		var votes []string
-		choices, _ := c.hall.votes.choicesOf(dora.seat.guest.number)
-		for q, choice := range choices {
-			votes = append(votes, c.lesson.Steps[q.Step].Question.Options[choice.Options()[0]].ID())
+		for q, answer := range c.hall.votes.answersOf(dora.seat.guest.number) {
+			votes = append(votes, c.lesson.Steps[q.Step].Question.Options[answer.Choice.Options()[0]].ID())
 		}
 		if votes == nil && question < 0 {
 			dora.Shows("Your vote in step 2 is dropped")

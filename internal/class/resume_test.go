@@ -16,7 +16,6 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/internal/class/classfile"
 	"raftviz/ui/lessons"
-	"raftviz/ui/lessons/lessonstate"
 	"raftviz/ui/screen"
 	"raftviz/ui/screen/cmdrunner"
 	"raftviz/ui/screen/display"
@@ -95,8 +94,10 @@ func (c *savedClass) restart(students ...seated) {
 	c.start("second", true)
 }
 
-func (c *savedClass) join(place string) seated {
-	g := newGuest(c.hall, GuestKey{}, Terminal{}, Return{Place: place, Command: "ssh -p 2222 " + place + "@192.168.10.20"})
+func (c *savedClass) join(place string) seated { return c.joinWithKey(place, GuestKey{}) }
+
+func (c *savedClass) joinWithKey(place string, key GuestKey) seated {
+	g := newGuest(c.hall, key, Terminal{}, Return{Place: place, Command: "ssh -p 2222 " + place + "@192.168.10.20"})
 	g.line.Store(&line{})
 	seat := &Seat{guest: g}
 	first := seat.beginAccount(screen.Appearance{})
@@ -260,7 +261,7 @@ func TestVotesAreResumedUnlessTheClassHasVotedAgain(t *testing.T) {
 
 func TestAVoteForAnOptionThatTheLessonHasLostDoesNotCount(t *testing.T) {
 	presenter, student, follow := openVote(t)
-	presenter.role().hall.votes.restoreVote(askedIn(presenter.M.Mode().Lesson()), 12, lessonstate.ChoiceOf(8), past)
+	presenter.role().hall.castAt(askedIn(presenter.M.Mode().Lesson()), 12, 9, past)
 	follow()
 	presenter.Send(func() {})
 	presenter.Shows("0 of 1 have answered")

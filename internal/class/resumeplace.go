@@ -71,7 +71,11 @@ func (g *guest) load(p placeFile, from classfile.File) {
 		g.lacksWork = true
 	}
 	g.loadSolutions(p)
-	g.tellDroppedVotes(p)
+	for _, vote := range g.hall.votes.listDropped(p.Number) {
+		if vote.Number > p.ToldEdit {
+			g.tell(say.New("Your vote in step %d is dropped, because the lesson has changed.", vote.Step+1))
+		}
+	}
 }
 
 // keepOnce returns the function that keeps a copy of a file whose work does not come back whole, and tells the teacher.

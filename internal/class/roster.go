@@ -7,7 +7,8 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/internal/class/handin"
-	"raftviz/ui/lessons"
+	"raftviz/ui/lessons/journal"
+	"raftviz/ui/lessons/lessonstate"
 	"raftviz/ui/screen"
 )
 
@@ -23,7 +24,8 @@ func (h *Hall) rosterItem(m *screen.Model) screen.Item {
 
 func (h *Hall) roster(m *screen.Model) string {
 	var lines []string
-	rows, namesakes := h.folder.List(), map[string]int{}
+	rows, namesakes := h.folder.List(h.Start.Due), map[string]int{}
+	scores := h.score()
 	for _, row := range rows {
 		namesakes[row.Name]++
 	}
@@ -42,7 +44,7 @@ func (h *Hall) roster(m *screen.Model) string {
 			about = append(about, m.F("other files: %d", row.Sessions))
 		}
 		lines = append(lines, strings.Join(about, " · "))
-		lines = append(lines, h.listScores(m, row.Places)...)
+		lines = append(lines, listScores(&m.State, scores, row.Places)...)
 		for _, result := range row.Tasks {
 			lines = append(lines, resultLine(m, result))
 		}
@@ -50,21 +52,51 @@ func (h *Hall) roster(m *screen.Model) string {
 	return strings.Join(say.Each(lines, say.Printable), "\n")
 }
 
-// listScores returns a line for each lesson in which the class has voted, for each place of a row. Namesakes share a row.
-func (h *Hall) listScores(m *screen.Model, places []int) (lines []string) {
-	for _, place := range places {
-		for _, key := range h.votes.listScoredLessons() {
-			name := key
-			if l := lessons.Find(key, "en", h.lessons); l != nil {
-				name = l.Name
-			}
+// listScores returns a line for each lesson in which the class has voted, for each voter of a row. Namesakes share a row.
+func listScores(m *screen.State, scores journal.Scores, places []int) (lines []string) {
+	for _, v := range scores.Voters {
+		if !slices.ContainsFunc(v.Places, func(place int) bool { return slices.Contains(places, place) }) {
+			continue
+		}
+		for _, name := range listJudgedLessons(scores) {
+			label := name
 			if len(places) > 1 {
-				name = m.F("student %d", place) + " · " + name
+				label = m.F("student %d", v.Places[0]) + " · " + name
 			}
-			lines = append(lines, "    "+name+": "+h.votes.sheetOf(place, key).DescribeInClass(m.Language))
+			lines = append(lines, "    "+label+": "+describeScore(m, scores, v, name))
 		}
 	}
 	return lines
+}
+
+// isJudged reports whether the list may count a question. The projector can show it, so an open vote does not count.
+func isJudged(q *journal.Question) bool { return q.IsShown && q.Right != 0 }
+
+func listJudgedLessons(scores journal.Scores) (names []string) {
+	for _, q := range scores.Questions {
+		if isJudged(q) && !slices.Contains(names, q.Name) {
+			names = append(names, q.Name)
+		}
+	}
+	return names
+}
+
+// describeScore returns a voter's score in the lesson with a name.
+func describeScore(m *screen.State, scores journal.Scores, v *journal.Voter, lesson string) string {
+	sheet, late := lessonstate.Sheet{Right: map[int]lessonstate.Choice{}, Answers: map[int]lessonstate.Choice{}}, 0
+	for i, q := range scores.Questions {
+		if !isJudged(q) || q.Name != lesson {
+			continue
+		}
+		sheet.Right[i], sheet.Answers[i] = q.Right, v.Marks[q].Counted.Choice
+		if v.Marks[q].Late.Choice != 0 {
+			late++
+		}
+	}
+	if late > 0 {
+		return m.F("%s; %s", sheet.DescribeInClass(m.Language), m.F("late answers: %d", late))
+	}
+	return sheet.DescribeInClass(m.Language)
 }
 
 func (h *Hall) isConnected(student int) bool {
@@ -83,6 +115,9 @@ func resultLine(m *screen.Model, r handin.Result) string {
 	}
 	if r.SawSolution {
 		parts = append(parts, m.T("saw the solution"))
+	}
+	if r.IsLate {
+		parts = append(parts, m.Within("hand-in", "late"))
 	}
 	if r.Waits {
 		parts = append(parts, m.T("not handed in"))

@@ -48,8 +48,10 @@ type SavedClass struct {
 func (h *Hall) Keep(dir, code string, resumes func(SavedClass) (bool, error)) (_ string, err error) {
 	folder := classfile.Folder(dir)
 	folder.RemoveTemporary()
-	h.found = readClass(folder, h.lessons)
 	defer func() { h.found = foundClass{} }()
+	if h.found, err = readClass(folder, h.lessons); err != nil {
+		return "", err
+	}
 	if !h.found.changed.IsZero() {
 		if err := h.chooseClass(resumes); err != nil {
 			return "", err
@@ -59,8 +61,9 @@ func (h *Hall) Keep(dir, code string, resumes func(SavedClass) (bool, error)) (_
 		code = cmp.Or(h.found.stored.Code, code)
 	}
 	h.files, h.code = folder, code
+	h.keepNumbers(h.found.places)
+	h.openJournal(h.found.journal, h.found.stored.Answers.Name)
 	h.resume(h.found.stored)
-	h.restoreLedger(h.found)
 	h.listPlaces(h.found.places)
 	h.saveClass(&writer{hall: h, file: folder.Class()})
 	return code, nil
@@ -78,6 +81,8 @@ func (h *Hall) chooseClass(resumes func(SavedClass) (bool, error)) error {
 		h.found = foundClass{}
 		if len(found.places) > 0 {
 			_, err = found.folder.SetAside()
+		} else {
+			classfile.File(journalIn(found.folder)).Remove()
 		}
 	case found.unread != nil && found.folder.Class().Exists():
 		err = h.setAside(found.folder.Class(), found.unread)
@@ -92,6 +97,7 @@ func (h *Hall) resume(stored storedClass) {
 		ballot{shown: asked(b.Shown), repeated: asked(b.Repeated), earlier: b.Earlier},
 	})
 	h.outlines, h.guessed, h.answers = stored.listOutlines(), stored.Guessed, stored.Answers
+	h.Start.Due = h.votes.class.Due
 	h.followEdits()
 }
 
@@ -170,19 +176,21 @@ func (h *Hall) SaveChanges(ctx context.Context) {
 		return
 	}
 	w := &writer{hall: h, file: h.files.Class()}
-	h.solveHomework()
 	for isLast := false; !isLast; h.saving.wait(ctx, saveInterval) {
 		isLast = ctx.Err() != nil
+		h.syncJournal()
 		h.saveClass(w)
+		h.solveAhead()
 		h.keepAnswers(w)
 	}
+	h.syncJournal() // the last export can have added right answers
 }
 
 func (h *Hall) saveClass(w *writer) {
 	h.mu.Lock()
 	now := h.presented.get()
 	stored := storedClass{
-		Code: h.code, Start: h.Start, Outlines: maps.Clone(h.outlines), Guessed: h.guessed, Frozen: h.storeOutcomes(), Answers: h.answers,
+		Code: h.code, Start: h.Start, Outlines: maps.Clone(h.outlines), Guessed: h.guessed, Answers: h.answers,
 		Position: storedPosition{now.position.Lesson, lessonstate.StoredPosition(now.position.Position), now.position.Click},
 		Known:    strings.Fields(now.position.Known),
 		Ballot:   storedBallot{storedStep(now.ballot.shown), storedStep(now.ballot.repeated), now.ballot.earlier},

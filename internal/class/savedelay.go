@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// saveDelay collects changes before they are saved. A vote does not wait: unlike a command, nobody can repeat it after the
-// answer.
+// saveDelay collects changes before they are saved. An event of the journal does not wait: unlike a command, nobody can repeat
+// a vote after its result.
 type saveDelay chan struct{}
 
 func newSaveDelay() saveDelay { return make(saveDelay, 1) }

@@ -50,9 +50,8 @@ func (g *guest) addResults(p *placeCopy) {
 	h := g.hall
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	p.Votes = h.storeVotes(g.number)
-	for _, v := range p.Votes {
-		p.Outlines[v.Lesson] = h.outlines[v.Lesson]
+	for _, vote := range h.votes.listDropped(g.number) {
+		p.ToldEdit = max(p.ToldEdit, vote.Number)
 	}
 	for _, task := range slices.SortedFunc(maps.Keys(g.solutions), compareAsked) {
 		p.Solutions = append(p.Solutions, storedSolution{storedStep(task), g.solutions[task].moves, g.solutions[task].script})

@@ -3,9 +3,9 @@ package class
 import (
 	"maps"
 	"strconv"
-	"time"
 
 	"raftviz/cluster/say"
+	"raftviz/ui/lessons/journal"
 	"raftviz/ui/lessons/lessonstate"
 	"raftviz/ui/screen"
 	"raftviz/walkthrough"
@@ -19,7 +19,7 @@ func (g *guest) showScore(class *screen.Model) {
 	if w == nil {
 		return
 	}
-	sheet := g.hall.votes.sheetOf(g.number, w.Lesson.Key())
+	sheet := g.hall.votes.sheetOf(g.number, w.Lesson.Key(), false)
 	maps.DeleteFunc(sheet.Answers, func(step int, c lessonstate.Choice) bool { // the lesson can be newer than a vote of 0.13.0
 		return step >= len(w.Lesson.Steps) || !c.Fits(w.Lesson.Whole().Steps[step].Question)
 	})
@@ -33,9 +33,9 @@ func (g *guest) showScore(class *screen.Model) {
 	}
 }
 
-// describeRecorded returns the score of a homework in the file of the answers. It judges no answer that can still change.
+// describeRecorded returns the score of a homework in the journal. It judges no answer that can still change.
 func (g *guest) describeRecorded(m *screen.Model, w *lessonstate.Walk) string {
-	sheet := g.hall.votes.sheetOf(g.number, w.Lesson.Key())
+	sheet := g.hall.votes.sheetOf(g.number, w.Lesson.Key(), true)
 	answers := len(sheet.Answers)
 	maps.DeleteFunc(sheet.Answers, func(step int, _ lessonstate.Choice) bool { return step >= len(w.Lesson.Steps) || !w.Passed(step) })
 	right, _ := sheet.Count()
@@ -43,10 +43,10 @@ func (g *guest) describeRecorded(m *screen.Model, w *lessonstate.Walk) string {
 	if unseen := answers - len(sheet.Answers); unseen > 0 {
 		score += m.F(", and %d whose result you have not seen", unseen)
 	}
-	_, times := g.hall.votes.choicesOf(g.number)
-	maps.DeleteFunc(times, func(q asked, at time.Time) bool { return q.Lesson != w.Lesson.Key() || !g.hall.isLate(at) })
-	if len(times) > 0 {
-		score = m.F("%s; %s", score, m.F("late answers: %d", len(times)))
+	late := g.hall.votes.answersOf(g.number)
+	maps.DeleteFunc(late, func(q asked, a journal.Answer) bool { return q.Lesson != w.Lesson.Key() || !g.hall.isLate(a.Time) })
+	if len(late) > 0 {
+		score = m.F("%s; %s", score, m.F("late answers: %d", len(late)))
 	}
 	return score
 }

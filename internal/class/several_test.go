@@ -137,7 +137,7 @@ func TestReleasedClassKeepsItsVotesInThePractice(t *testing.T) {
 			c.lesson = walkthrough.OwnLesson("en", name)
 			c.start("other", true)
 			erik := c.comeBack("erik-" + name)
-			votes := c.hall.votes.sheetOf(erik.seat.guest.number, name).Answers
+			votes := c.hall.votes.sheetOf(erik.seat.guest.number, name, false).Answers
 			for step := 1; step <= questions; step++ {
 				if votes[step] != 1 {
 					t.Errorf("%s: the vote in step %d is %d", name, step+1, votes[step])

@@ -26,8 +26,8 @@ type storedClass struct {
 	Start Start `json:"start,omitzero"`
 	// Known is that of the presenter's Audience. It is missing up to 0.17.0, and later it is there even if it is empty.
 	Known []string `json:"known"`
-	// Frozen has the questions whose answer was shown. It is missing up to 0.15.0, and later it is there even if it is empty.
-	Frozen []storedOutcome `json:"frozen"`
+	// Frozen has the questions whose answer was shown, from 0.16.0 to 0.18.0. It is there even if it is empty.
+	Frozen []storedOutcome `json:"frozen,omitempty"`
 	// Rounds has the repeated votes of a class up to 0.15.0. A vote stands in each round, so no round is used.
 	Rounds   []storedRound `json:"rounds,omitempty"`
 	Outlines outlines      `json:"outlines,omitempty"`
@@ -36,7 +36,7 @@ type storedClass struct {
 	Answers answersFile `json:"answers,omitzero"`
 }
 
-// answersFile is the file of the answers in the folder of the hand-ins. It is zero for none.
+// answersFile is the export in the folder of the hand-ins. It is zero for none.
 type answersFile struct {
 	Name string `json:"name"`
 	// Sums has the checksums of its content before and after the last write. A file with another one is the teacher's.
@@ -79,10 +79,13 @@ type storedPlace[Shelf any] struct {
 	Number  int          `json:"number,omitempty"`
 	Student handin.Saved `json:"student"`
 	// Progress is Progress.Lessons.
-	Progress  map[string]classfile.Reached `json:"progress,omitempty"`
-	Votes     []storedVote                 `json:"votes,omitempty"`
-	Solutions []storedSolution             `json:"solutions,omitempty"`
-	Outlines  outlines                     `json:"outlines,omitempty"`
+	Progress map[string]classfile.Reached `json:"progress,omitempty"`
+	// Votes are there up to 0.18.0. The journal has the later ones.
+	Votes []storedVote `json:"votes,omitempty"`
+	// ToldEdit is the number in the journal of the last edit whose dropped votes the guest knows of.
+	ToldEdit  int              `json:"toldEdit,omitempty"`
+	Solutions []storedSolution `json:"solutions,omitempty"`
+	Outlines  outlines         `json:"outlines,omitempty"`
 	// Open has the screens that open when the guest returns, the visible one last. Closed has those that wait for :recover.
 	Open   []storedScreen[Shelf] `json:"open,omitempty"`
 	Closed []storedScreen[Shelf] `json:"closed,omitempty"`

@@ -1,11 +1,10 @@
 package class
 
 import (
-	"context"
+	"path/filepath"
 	"testing"
-	"time"
 
-	"raftviz/ui/screen/screentest"
+	"raftviz/ui/lessons/journal"
 )
 
 // openVote returns a class of one at the first question of five-minutes. follow shows the student what the presenter shows.
@@ -65,27 +64,20 @@ func TestTheMenuWarnsThatAShownSolutionCountsAsHelp(t *testing.T) {
 	c.teacher.Shows("show everybody the solution", "“saw the solution”")
 }
 
-func TestAVoteAndItsAnswerAreSavedWithoutDelay(t *testing.T) {
-	presenter, student, _ := openVote(t)
-	endsAtOnce := func(d saveDelay) bool {
-		ctx, cancel := context.WithTimeout(t.Context(), screentest.WaitLimit)
-		defer cancel()
-		isSkipped := len(d) > 0
-		if isSkipped {
-			d.wait(ctx, time.Hour)
+// No test of a savedClass runs the server's loop that saves, so this is a kill at once.
+func TestAVoteAndItsResultSurviveAKillAtOnce(t *testing.T) {
+	c := beginSavedClass(t, pollLesson(t))
+	c.join("anna").Press("2")
+	c.teacher.Press(" ")
+	for _, dir := range []string{c.state, c.handIns} {
+		events, _, err := journal.Read(filepath.Join(dir, journal.FileName))
+		if err != nil {
+			t.Fatal(err)
 		}
-		return isSkipped && ctx.Err() == nil
-	}
-	place, class := student.M.Role().(*guest).saving, presenter.role().hall.saving
-	if endsAtOnce(place) || endsAtOnce(class) {
-		t.Fatal("a file is saved without delay before the vote")
-	}
-	if student.Press("2"); !endsAtOnce(place) {
-		t.Error("the vote waits for its file")
-	}
-	presenter.Press("1", " ")
-	if presenter.PlayToTheEnd(); !endsAtOnce(class) {
-		t.Error("the frozen question waits for its file")
+		class, first := journal.Replay(events)[0], journal.Step{Lesson: c.lesson.Key()}
+		if got := journal.FormatChoice(class.Answer(first, 1).Choice); got != "2" || !class.IsShown(first, 0) {
+			t.Errorf("the journal has the vote %q, and its result: %v", got, class.IsShown(first, 0))
+		}
 	}
 }
 

@@ -18,6 +18,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/internal/class/classfile"
+	"raftviz/ui/lessons/journal"
 )
 
 const (
@@ -30,7 +31,9 @@ const (
 type Folder struct {
 	dir  string
 	warn func(*say.Text)
-	now  func() time.Time
+	note func(journal.Event)
+	// Now is the clock.
+	Now func() time.Time
 
 	mu       sync.Mutex
 	students []*Student
@@ -56,9 +59,10 @@ type file struct {
 func (f file) author() string { return cmp.Or(f.Student, strings.TrimSuffix(f.Name(), ending)) }
 
 // New returns the folder at dir. If dir is "", the work stays in memory. warn gets each failed write, without a student's
-// name, and nil when no solution waits for the folder any more.
-func New(dir string, warn func(*say.Text)) *Folder {
-	return &Folder{dir: dir, warn: warn, now: time.Now, writers: map[string]*Student{}}
+// name, and nil when no solution waits for the folder any more. note gets the names, the help and the hand-ins
+// for the journal, and can get an event several times.
+func New(dir string, warn func(*say.Text), note func(journal.Event)) *Folder {
+	return &Folder{dir: dir, warn: warn, note: note, Now: time.Now, writers: map[string]*Student{}}
 }
 
 // Probe warns if the folder cannot be written, so that the teacher learns of it before the class.
@@ -80,7 +84,7 @@ func (f *Folder) removeLeftovers() {
 	for _, pattern := range []string{classfile.Temporary, "*/" + classfile.Temporary, ".probe[0-9]*"} {
 		names, _ := fs.Glob(os.DirFS(f.dir), pattern) // the patterns are valid
 		for _, name := range names {
-			if file := classfile.File(filepath.Join(f.dir, name)); f.now().Sub(file.Changed()) > time.Minute {
+			if file := classfile.File(filepath.Join(f.dir, name)); f.Now().Sub(file.Changed()) > time.Minute {
 				file.Remove()
 			}
 		}
@@ -145,6 +149,7 @@ func (f *Folder) create(by *Student, stem, text string) error {
 		err := f.write(name, withPlace(text, by), disk.CreateOutput)
 		if err == nil {
 			f.writers[name] = by
+			by.noteHandIn(name, text)
 		}
 		if !errors.Is(err, fs.ErrExist) {
 			return err

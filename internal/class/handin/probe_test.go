@@ -13,7 +13,7 @@ func TestProbeWarnsOnlyOfAFolderThatCannotBeWritten(t *testing.T) {
 	dir := t.TempDir()
 	for path, want := range map[string]bool{dir: false, filepath.Join(dir, "missing"): true} {
 		warned := false
-		New(path, func(*say.Text) { warned = true }).Probe()
+		New(path, func(*say.Text) { warned = true }, nil).Probe()
 		if left, _ := os.ReadDir(dir); warned != want || len(left) > 0 {
 			t.Errorf("%s: warned is %t, and the probe has left %v", path, warned, left)
 		}
@@ -32,7 +32,7 @@ func TestProbeRemovesTheLeftoversOfAKilledServer(t *testing.T) {
 			_ = os.Chtimes(filepath.Join(dir, name), time.Time{}, time.Now().Add(-time.Hour))
 		}
 	}
-	New(dir, nil).Probe()
+	New(dir, nil, nil).Probe()
 	for name, want := range stays {
 		if _, err := os.Stat(filepath.Join(dir, name)); (err == nil) != want {
 			t.Errorf("%s: %v", name, err)

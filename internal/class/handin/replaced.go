@@ -12,10 +12,11 @@ import (
 
 	"raftviz/cluster/disk"
 	"raftviz/cluster/grade"
+	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 )
 
-// This file writes the times and keeps the replaced files that cmd/raftviz reads for grade --due.
+// This file writes the times and keeps the replaced files that raftviz grade reads.
 
 const (
 	replacedDir = "replaced"
@@ -54,9 +55,6 @@ func replacedName(original string, number int) string {
 	return filepath.Join(replacedDir, fmt.Sprintf("%s.%d.bak", original, number))
 }
 
-// lifetime returns how long the version was the student's newest file.
-func (v version) lifetime() time.Duration { return v.ModTime().Sub(v.handedIn) }
-
 // versions returns the replaced files, by their number.
 func (f *Folder) versions() (all []version) {
 	f.replaced = f.scan(replacedDir, ".bak", f.replaced)
@@ -79,15 +77,42 @@ func (s *Student) update(name, old string, w Work, at time.Time) error {
 		return s.folder.replace(name, withTime(w.Header, timeIn(old), old))
 	}
 	text := withTime(w.Header, at, cmp.Or(w.Session, old))
-	if hasOnlyHelp := withoutHeader(old) == ""; hasOnlyHelp {
-		return s.folder.replace(name, text)
+	keepsOld, err := s.mustKeep(name, old)
+	switch {
+	case err != nil:
+		return err
+	case keepsOld:
+		err = s.folder.replaceAndKeep(name, text)
+	default:
+		err = s.folder.replace(name, text)
 	}
-	return s.replaceAndKeep(name, text)
+	if err == nil {
+		s.noteHandIn(name, text)
+	}
+	return err
+}
+
+// mustKeep reports whether the text of a student's file is kept when it is replaced. Beyond the limits, only the first
+// solution of a task is: no later one is earlier or has more points. The server does not know the points of any other
+// session, so it refuses to replace one then.
+func (s *Student) mustKeep(name, old string) (bool, error) {
+	if hasOnlyHelp := withoutHeader(old) == ""; hasOnlyHelp {
+		return false, nil
+	}
+	all, header := s.folder.versions(), grade.ParseHeader(old)
+	own := slices.DeleteFunc(slices.Clone(all), func(v version) bool { return !s.hasWritten(v.original, v.Key) })
+	if len(own) < maxReplaced && len(all) < maxClassFiles {
+		return true, nil
+	}
+	if header.Task.Number == 0 {
+		return false, say.Errorf("no further version of your session can be kept; your earlier ones stay, and the best one counts")
+	}
+	isSolved := func(v version) bool { return v.original == name && v.Moves > 0 && isSameTask(v.Task, header.Task) }
+	return header.Moves > 0 && !slices.ContainsFunc(own, isSolved), nil
 }
 
 // replaceAndKeep replaces a file by new work. It fails if it cannot keep the old file, which can be the punctual one.
-func (s *Student) replaceAndKeep(name, text string) error {
-	f := s.folder
+func (f *Folder) replaceAndKeep(name, text string) error {
 	kept, err := f.keep(name)
 	if err != nil {
 		return f.failed(err)
@@ -95,9 +120,6 @@ func (s *Student) replaceAndKeep(name, text string) error {
 	if err := f.replace(name, text); err != nil {
 		_ = os.Remove(kept) // the next try copies it again
 		return err
-	}
-	for _, v := range s.surplus(f.versions()) {
-		_ = os.Remove(filepath.Join(f.dir, replacedDir, v.Name())) // the next replacement tries again
 	}
 	return nil
 }
@@ -119,24 +141,4 @@ func (f *Folder) keep(name string) (path string, err error) {
 	}
 	path = filepath.Join(f.dir, replacedName(name, last+1))
 	return path, disk.CreateOutput(path, data)
-}
-
-// surplus returns the student's versions that exceed their limit or that of the folder, but no first solution of a task.
-// The server does not know the deadline. So it deletes the versions that were replaced soonest: they are the least likely
-// to be the last one before the deadline.
-func (s *Student) surplus(all []version) []version {
-	var firstSolutions, others []version
-	for _, v := range all {
-		isEarlier := func(first version) bool { return first.original == v.original && isSameTask(first.Task, v.Task) }
-		switch {
-		case !s.hasWritten(v.original, v.Key):
-		case v.Moves > 0 && !slices.ContainsFunc(firstSolutions, isEarlier):
-			firstSolutions = append(firstSolutions, v)
-		default:
-			others = append(others, v)
-		}
-	}
-	tooMany := max(len(firstSolutions)+len(others)-maxReplaced, len(all)-maxClassFiles, 0)
-	slices.SortStableFunc(others, func(a, b version) int { return cmp.Compare(a.lifetime(), b.lifetime()) })
-	return others[:min(tooMany, len(others))]
 }

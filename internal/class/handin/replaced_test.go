@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -16,7 +15,7 @@ const annasTask = "anna+week5-task1.raft"
 
 func march(day int) time.Time { return time.Date(2021, 3, day, 12, 0, 0, 0, time.UTC) }
 
-func setDay(f *Folder, day int) { f.now = func() time.Time { return march(day) } }
+func setDay(f *Folder, day int) { f.Now = func() time.Time { return march(day) } }
 
 func expectDay(t *testing.T, f *Folder, name string, day int) {
 	t.Helper()
@@ -101,7 +100,7 @@ func TestWaitingWorkHasTheTimeOfItsFirstSolution(t *testing.T) {
 		offer(t, anna, w, NeedsName)
 	}
 	must(t, anna.SetName("Anna"))
-	f.List()
+	f.List(nil)
 	expectDay(t, f, annasTask, 2)
 }
 
@@ -119,46 +118,57 @@ func TestAFileIsReplacedAndKeptOrNeither(t *testing.T) {
 	expectList(t, f, "Anna 3/0")
 }
 
-func TestAtTheLimitTheMostShortLivedFileGoesButNoFirstSolution(t *testing.T) {
-	f := open(t.TempDir())
+// fillReplaced gives a key as many replaced files of another task as it may have.
+func fillReplaced(t *testing.T, f *Folder, key string) {
 	must(t, os.Mkdir(filepath.Join(f.dir, replacedDir), 0o700))
-	put := func(number int, key string, w Work, lifetime time.Duration) string {
-		w.Key = key
-		path := filepath.Join(f.dir, replacedName(annasTask, number))
-		must(t, os.WriteFile(path, []byte(withTime(w.Header, march(1), "settle\n")), 0o600))
-		must(t, os.Chtimes(path, time.Time{}, march(1).Add(lifetime)))
-		return path
-	}
-	otherTask := work(2, 0)
-	otherTask.Task.Goal = "0000000f"
-	put(1, "b", work(0, 0), 0)
-	put(2, "a", work(0, 0), time.Hour)
-	put(3, "a", otherTask, 0)
-	put(9, "a", work(5, 0), 0)
-	for i := range maxReplaced - 4 {
-		put(10+i, "a", work(4, 0), time.Hour)
-	}
-	shortLived := put(500, "a", work(4, 0), time.Minute)
-	setDay(f, 1)
-	anna := withKey(f, "a", "Anna")
-	offer(t, anna, work(3, 0), Created)
-	offer(t, anna, work(2, 0), Replaced)
-	expectReplaced(t, f, maxReplaced+1)
-	if _, err := os.Stat(shortLived); err == nil {
-		t.Error("another file than the most short-lived one is removed")
+	for i := range maxReplaced {
+		text := withTime(grade.Header{Key: key}, march(1), "settle\n")
+		must(t, os.WriteFile(filepath.Join(f.dir, replacedName("other.raft", i+1)), []byte(text), 0o600))
 	}
 }
 
-func TestAFullFolderKeepsOnlyFirstSolutions(t *testing.T) {
+func TestAtTheLimitOnlyTheFirstSolutionOfATaskIsKept(t *testing.T) {
 	f := open(t.TempDir())
-	anna := f.Join(1, "", nil)
-	must(t, anna.SetName("Anna"))
-	for _, moves := range []int{4, 3, 2} {
-		_, err := anna.Offer(work(moves, 0))
+	fillReplaced(t, f, "a")
+	anna, unsolved := withKey(f, "a", "Anna"), work(0, 0)
+	unsolved.Session = "tick 1\n"
+	for i, w := range []Work{unsolved, work(4, 0), work(3, 0), work(2, 0)} {
+		setDay(f, i+1)
+		_, err := anna.Offer(w)
 		must(t, err)
 	}
-	ofOthers := make([]version, maxClassFiles)
-	if got := anna.surplus(slices.Concat(f.versions(), ofOthers)); len(got) != 1 || got[0].Moves != 3 {
-		t.Errorf("these files are removed: %+v", got)
+	expectReplaced(t, f, maxReplaced+1)
+	expectDay(t, f, "replaced/"+annasTask+".1.bak", 2)
+	expectDay(t, f, annasTask, 4)
+}
+
+func TestAtTheLimitNoSessionIsReplacedButAnotherStudentsIs(t *testing.T) {
+	f := open(t.TempDir())
+	fillReplaced(t, f, "a")
+	for key, isRefused := range map[string]bool{"a": true, "b": false} {
+		s := withKey(f, key, "Student "+key)
+		_, err := s.PutSession("", "settle\n")
+		must(t, err)
+		if _, err = s.PutSession("", "settle\ncrash 1\n"); (err != nil) != isRefused {
+			t.Errorf("the second session of the key %s gives %v", key, err)
+		}
+	}
+	expectReplaced(t, f, maxReplaced+1)
+}
+
+func TestTheListHasTheBestPunctualAttempt(t *testing.T) {
+	f := open(t.TempDir())
+	anna, unsolved := withKey(f, "a", "Anna"), work(0, 0)
+	unsolved.Session = "tick 1\n"
+	for i, w := range []Work{work(4, 0), work(3, 0), unsolved} {
+		setDay(f, i+2)
+		_, err := anna.Force(w)
+		must(t, err)
+	}
+	for day, want := range map[int]string{1: "3 moves, late: true", 2: "4 moves, late: false", 9: "3 moves, late: false"} {
+		r := f.List(new(march(day)))[0].Tasks[0]
+		if got := fmt.Sprintf("%d moves, late: %v", r.Moves, r.IsLate); got != want {
+			t.Errorf("with the deadline on day %d, the list has %s, want %s", day, got, want)
+		}
 	}
 }

@@ -117,6 +117,7 @@ func (f *Folder) ResumeAbsent(all []Absent) (students []*Student) {
 		f.students, students = append(f.students, s), append(students, s)
 		s.followKey()
 		s.resume(a.Saved)
+		s.noteName()
 	}
 	return students
 }

@@ -72,7 +72,7 @@ func (s *Student) putSession(name, stem, text string) (Receipt, error) {
 	if own >= maxSessions {
 		return Receipt{}, say.Errorf("no further file is allowed; use a name that you have used before")
 	}
-	return Receipt{Created, name}, s.folder.create(s, stem, withTime(grade.ParseHeader(text), s.folder.now(), text))
+	return Receipt{Created, name}, s.folder.create(s, stem, withTime(grade.ParseHeader(text), s.folder.Now(), text))
 }
 
 // replacement is a session that is to take the place of the one in a file.
@@ -85,7 +85,7 @@ func (s *Student) replaceSession(file, text string) error {
 	losesNothing := err == nil && continues(text, old)
 	if losesNothing || now == s.askedReplacement {
 		s.askedReplacement = replacement{}
-		return s.update(file, old, Work{grade.ParseHeader(text), text}, s.folder.now())
+		return s.update(file, old, Work{grade.ParseHeader(text), text}, s.folder.Now())
 	}
 	s.askedReplacement = now
 	if s.key == "" { // another word would be another student

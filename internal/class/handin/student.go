@@ -45,6 +45,7 @@ func (f *Folder) Join(number int, key string, nameOfKey func() string) *Student 
 	}
 	s := f.students[at]
 	s.number = number
+	s.noteName()
 	for _, earlier := range f.files { // the teacher can remove the files later
 		if s.owns(earlier) {
 			s.task(&Work{Header: earlier.Header})
@@ -64,12 +65,15 @@ func (s *Student) Leave() {
 	}
 }
 
-// lock locks the folder, and reads what the teacher has changed.
+// lock locks the folder, and reads what the teacher has changed. unlock tells the journal of a new name.
 func (s *Student) lock() (unlock func()) {
 	s.folder.mu.Lock()
 	s.folder.look()
 	s.followKey()
-	return s.folder.mu.Unlock
+	return func() {
+		s.noteName()
+		s.folder.mu.Unlock()
+	}
 }
 
 // followKey takes the name from the key's line. If the line has none, the student keeps the name in their files.
@@ -173,7 +177,7 @@ var (
 // checkName returns an error if a student may not type this name.
 func (s *Student) checkName(name string) error {
 	if !safeName.MatchString(name) || utf8.RuneCountInString(name) > maxNameLetters || !filepath.IsLocal(name) { // Windows has names such as NUL
-		return say.Errorf("give your name; allowed are up to 40 letters, digits, blanks, apostrophes, - and _")
+		return say.Errorf("give your name; allowed are up to 40 letters, digits, blanks, apostrophes, - and _, with a letter or a digit first")
 	}
 	hasKey := func(f file) bool { return f.Key != "" && isSameName(f.Student, name) }
 	if slices.ContainsFunc(s.folder.files, hasKey) {

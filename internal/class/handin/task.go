@@ -65,9 +65,10 @@ func isWorse(now, before grade.Header) bool {
 // Offer hands in a work unless the student has a better solution. After an error, the work waits for Flush.
 func (s *Student) Offer(w Work) (Receipt, error) {
 	defer s.lock()()
+	s.noteHelp(w.Header)
 	t := s.task(&w)
 	if t.waiting == nil || t.waiting.Moves == 0 {
-		t.offered = s.folder.now()
+		t.offered = s.folder.Now()
 	}
 	if t.waiting == nil || !isWorse(w.Header, t.waiting.Header) {
 		t.waiting = &w
@@ -78,8 +79,9 @@ func (s *Student) Offer(w Work) (Receipt, error) {
 // Force hands in a work, also in place of a better one. The student must have a name.
 func (s *Student) Force(w Work) (Receipt, error) {
 	defer s.lock()()
+	s.noteHelp(w.Header)
 	t := s.task(&w)
-	return s.write(t, w, s.folder.now())
+	return s.write(t, w, s.folder.Now())
 }
 
 // Flush writes the work that waits for a name or for the folder. It returns the student's name, and the number of tasks

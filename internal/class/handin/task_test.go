@@ -10,9 +10,10 @@ import (
 
 	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
+	"raftviz/ui/lessons/journal"
 )
 
-func open(dir string) *Folder { return New(dir, func(*say.Text) {}) }
+func open(dir string) *Folder { return New(dir, func(*say.Text) {}, func(journal.Event) {}) }
 
 func withKey(f *Folder, key, name string) *Student {
 	return f.Join(1, key, func() string { return name })
@@ -33,7 +34,7 @@ func offer(t *testing.T, s *Student, w Work, want Effect) {
 // expectList compares the list with rows of the form "NAME MOVES/HINTS".
 func expectList(t *testing.T, f *Folder, want string) {
 	t.Helper()
-	rows := say.Each(f.List(), func(r Row) string {
+	rows := say.Each(f.List(nil), func(r Row) string {
 		for _, task := range r.Tasks {
 			r.Name += fmt.Sprintf(" %d/%d", task.Moves, task.Hints)
 		}
@@ -74,7 +75,7 @@ func TestEachKeyGetsAFileInTheFolder(t *testing.T) {
 		w.Task.Lesson = strings.Repeat("课", 50)
 		offer(t, withKey(f, fmt.Sprint(i), name), w, Created)
 	}
-	if rows := open(dir).List(); len(rows) != len(names) {
+	if rows := open(dir).List(nil); len(rows) != len(names) {
 		t.Errorf("%d keys have these rows: %+v", len(names), rows)
 	}
 }
@@ -136,13 +137,13 @@ func TestAFailedWriteIsReportedWithoutANameAndTriedAgain(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "anna")
 	must(t, os.WriteFile(dir, nil, 0o600))
 	var warning *say.Text
-	f := New(dir, func(w *say.Text) { warning = w })
+	f := New(dir, func(w *say.Text) { warning = w }, func(journal.Event) {})
 	_, err := withKey(f, "a", "anna").Offer(work(2, 0))
 	if err == nil || warning == nil || strings.Contains(fmt.Sprint(err, warning), "anna") {
 		t.Fatalf("the student gets %v, and the teacher %v", err, warning)
 	}
 	must(t, os.Remove(dir))
-	f.List()
+	f.List(nil)
 	expectList(t, open(dir), "anna 2/0")
 	if warning != nil {
 		t.Errorf("the warning stays: %v", warning)
@@ -175,7 +176,7 @@ func TestASeenSolutionStaysInTheFileAfterARestart(t *testing.T) {
 	seen.SawSolution = true
 	offer(t, withKey(open(dir), "a", "Anna"), seen, Created)
 	offer(t, withKey(open(dir), "a", "Anna"), work(2, 0), Created)
-	if got := open(dir).List()[0].Tasks[0]; !got.SawSolution || got.Moves != 2 {
+	if got := open(dir).List(nil)[0].Tasks[0]; !got.SawSolution || got.Moves != 2 {
 		t.Errorf("the result is %+v", got)
 	}
 }
@@ -224,7 +225,7 @@ func TestHelpAfterASolutionDoesNotCountWhenItsFileIsGone(t *testing.T) {
 		offer(t, anna, work(3, 1), Created)
 		_, err := anna.Force(work(4, 1))
 		must(t, err)
-		if got := anna.folder.List()[0].Tasks[0]; got.SawSolution || got.Hints != 1 {
+		if got := anna.folder.List(nil)[0].Tasks[0]; got.SawSolution || got.Hints != 1 {
 			t.Errorf("restarts=%t: the result is %+v", restarts, got)
 		}
 	}
