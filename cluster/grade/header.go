@@ -64,7 +64,7 @@ var (
 // ParseHeader reads the comments above the first command of a script. It ignores those that it does not know.
 func ParseHeader(text string) (h Header) {
 	for line := range strings.Lines(text) {
-		if beginsWithCommand(line) {
+		if BeginsWithCommand(line) {
 			break
 		}
 		if m := headerLine.FindStringSubmatch(oneLine(line)); m != nil {
@@ -77,7 +77,8 @@ func ParseHeader(text string) (h Header) {
 // FirstWord returns the word of a line that can be the name of a command.
 func FirstWord(line string) string { return firstWord.FindStringSubmatch(line)[1] }
 
-func beginsWithCommand(line string) bool { return command.SpecOf(FirstWord(line)) != nil }
+// BeginsWithCommand reports whether a line of a student's file is meant as a command.
+func BeginsWithCommand(line string) bool { return command.SpecOf(FirstWord(line)) != nil }
 
 func (h *Header) set(name, value string) {
 	number, _ := strconv.Atoi(value)

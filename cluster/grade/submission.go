@@ -48,9 +48,9 @@ func restsOf(text string, line int) (rests []string) {
 		return nil
 	}
 	below := strings.SplitAfter(text, "\n")[line:]
-	gap := slices.IndexFunc(below, func(l string) bool { return !beginsWithCommand(l) })
+	gap := slices.IndexFunc(below, func(l string) bool { return !BeginsWithCommand(l) })
 	for _, start := range slices.Compact([]int{max(gap, 0), 0}) {
-		if slices.ContainsFunc(below[start:], beginsWithCommand) {
+		if slices.ContainsFunc(below[start:], BeginsWithCommand) {
 			rests = append(rests, strings.Repeat("\n", line+start)+strings.Join(below[start:], ""))
 		}
 	}
@@ -69,7 +69,7 @@ func sectionsOf(text string) []string {
 		if m != nil && m[1] != "" {
 			firstOpen = len(sections) - 1
 		}
-		hasCommand = hasCommand || beginsWithCommand(line)
+		hasCommand = hasCommand || BeginsWithCommand(line)
 		for i := firstOpen; i < len(sections); i++ {
 			sections[i] += line
 		}
@@ -108,7 +108,7 @@ func parseSubmission(path, text string, cluster command.Command) (sub submission
 			sub.title = cmp.Or(sub.title, error(err))
 		default:
 			sub.bad = err
-			sub.hasMore = errors.Is(err, command.ErrSecondCluster) || slices.ContainsFunc(strings.Split(text, "\n")[err.Line:], beginsWithCommand)
+			sub.hasMore = errors.Is(err, command.ErrSecondCluster) || slices.ContainsFunc(strings.Split(text, "\n")[err.Line:], BeginsWithCommand)
 		}
 		return sub.bad == nil
 	})

@@ -29,14 +29,21 @@ func WriteTable(w io.Writer, rows [][]string) error {
 var (
 	// noText matches a cell that a spreadsheet could read as a formula, a number or a truth value.
 	noText = regexp.MustCompile(`^(\PL|(?i:true|false)$)`)
+	// formula matches a cell that a spreadsheet would compute.
+	formula = regexp.MustCompile(`^\s*[-+=@]`)
 	// laterFormula matches a formula for the spreadsheets that begin a cell at a semicolon.
 	laterFormula = regexp.MustCompile(`;([ "]*[-+=@])`)
 )
 
 // AsText adds the apostrophes that keep a cell text.
-func AsText(cell string) string {
+func AsText(cell string) string { return escapeCell(cell, noText) }
+
+// AsID is AsText for a cell that a program must get exactly. It adds the apostrophes only to a formula.
+func AsID(cell string) string { return escapeCell(cell, formula) }
+
+func escapeCell(cell string, needsApostrophe *regexp.Regexp) string {
 	cell = laterFormula.ReplaceAllString(say.Printable(cell), ";'$1")
-	if noText.MatchString(cell) {
+	if needsApostrophe.MatchString(cell) {
 		return "'" + cell
 	}
 	return cell

@@ -3,12 +3,13 @@ package main
 import (
 	"archive/zip"
 	"bytes"
-	"errors"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"raftviz/internal/gradebook/ziptest"
 )
 
 // zipWithHeader returns a ZIP whose only entry has this header, and no data.
@@ -27,14 +28,14 @@ func zipWithHeader(t *testing.T, header zip.FileHeader) []byte {
 func TestABadZipCostsOnlyItsOwnStudent(t *testing.T) {
 	t.Parallel()
 	solution := []byte("crash 1\n")
-	whole := zipOf(t, map[string][]byte{"a.raft": solution})
-	class := zipOf(t, packZips(t, map[string][]byte{
+	whole := ziptest.Zip(map[string][]byte{"a.raft": solution})
+	class := ziptest.Zip(ziptest.PackFolders(map[string][]byte{
 		"Jos\x82.zip/a.raft":                solution,
 		"anna.zip/replaced/a.raft.1.bak":    solution,
 		"anna.zip/a.raft":                   []byte("# time: 2027-04-01\ncrash 1\n"),
 		"cut.zip":                           whole[:len(whole)-30],
 		"deep.zip/2.zip/3.zip/4.zip/a.raft": solution,
-		"large.zip":                         zipWithHeader(t, zip.FileHeader{Name: "a.raft", UncompressedSize64: maxZipBytes + 1}),
+		"large.zip":                         zipWithHeader(t, zip.FileHeader{Name: "a.raft", UncompressedSize64: 64<<20 + 1}),
 		"leaves.zip/../a.raft":              solution,
 		"nothing.zip":                       zipWithHeader(t, zip.FileHeader{Name: "folder/"}),
 		"secret.zip":                        zipWithHeader(t, zip.FileHeader{Name: "a.raft", Flags: 1}),
@@ -61,7 +62,7 @@ func TestABadZipCostsOnlyItsOwnStudent(t *testing.T) {
 		"class.zip/secret.zip" + failed + "it needs a password",
 		"class.zip/text.zip" + failed + "it is empty, or no archive",
 		"class.zip/anna.zip/a.raft late (2027-04-01 23:59:59)",
-		"late,doubts anna,1,1,a.raft (1 of 1 points at 2027-04-01 23:59:59), cut,0,0,,class.zip/cut.zip: ",
+		"late,doubts anna,1,1,, cut,0,0,,class.zip/cut.zip: ",
 		" deep,0,0,,class.zip/deep.zip/", " José,1,1,, large,0,0,,class.zip/large.zip: ", ` leaves,0,0,,"class.zip/leaves.zip: `,
 		" secret,0,0,,class.zip/secret.zip: ", ` text,0,0,,"class.zip/text.zip: `,
 	} {
@@ -71,23 +72,5 @@ func TestABadZipCostsOnlyItsOwnStudent(t *testing.T) {
 	}
 	if left, _ := os.ReadDir(temp); len(left) > 0 || strings.Contains(out, "raftviz-zips") {
 		t.Errorf("the temporary files %v are left, or printed:\n%s", left, printed)
-	}
-}
-
-func TestTheLimitsOfAZipIncludeTheZipsInIt(t *testing.T) {
-	class := &archive{name: "class.zip", isGiven: true}
-	student := &archive{outer: class}
-	if err := student.admit(maxZipBytes); err != nil {
-		t.Fatal(err)
-	}
-	if err := (&archive{outer: student}).admit(0); err == nil || errors.Is(err, errClassTooLarge) {
-		t.Errorf("an empty file in the ZIP of a student who is at the limit gives %v", err)
-	}
-	if err := class.admit(maxGivenZipBytes); err == nil || errors.Is(err, errClassTooLarge) {
-		t.Errorf("a large file in the given ZIP gives %v", err)
-	}
-	class.unpacked = maxGivenZipBytes
-	if err := (&archive{outer: class}).admit(0); !errors.Is(err, errClassTooLarge) {
-		t.Errorf("the next student in a full class gets %v", err)
 	}
 }

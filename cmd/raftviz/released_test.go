@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -148,7 +149,8 @@ func hasLines(ts *testscript.TestScript, _ bool, args []string) {
 	}
 }
 
-// hasColumns is the command hascolumns FILE. stdout must be the table in this CSV file, but can have further columns at the end.
+// hasColumns is the command hascolumns FILE [PATTERN STUDENT]. stdout must be the table in this CSV file, but can have further
+// columns at the end. With a pattern, the student's cell that matches it must be empty: the release has filled it wrongly.
 func hasColumns(ts *testscript.TestScript, _ bool, args []string) {
 	read := func(name string) [][]string {
 		rows, err := csv.NewReader(strings.NewReader(strings.TrimPrefix(ts.ReadFile(name), "\ufeff"))).ReadAll()
@@ -156,7 +158,13 @@ func hasColumns(ts *testscript.TestScript, _ bool, args []string) {
 		return rows
 	}
 	begins := func(got, want []string) bool { return len(got) >= len(want) && slices.Equal(got[:len(want)], want) }
-	if got, want := read("stdout"), read(args[0]); len(want) < 2 || !slices.EqualFunc(got, want, begins) {
+	got, want := read("stdout"), read(args[0])
+	for _, row := range want {
+		if len(args) > 1 && strings.HasPrefix(row[0], args[2]) {
+			row[slices.IndexFunc(row, regexp.MustCompile(args[1]).MatchString)] = ""
+		}
+	}
+	if len(want) < 2 || !slices.EqualFunc(got, want, begins) {
 		ts.Fatalf("the table is %q, want %q", got, want)
 	}
 }

@@ -1,7 +1,8 @@
 package gradebook
 
 import (
-	"encoding/csv"
+	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -9,115 +10,185 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/internal/gradebook/office"
+	"raftviz/ui/lessons/journal"
+	"raftviz/ui/lessons/lessonstate"
 )
 
-// This file reads the file of answers that internal/class writes, and finds its students. docs/serving.md has the format.
+// This file reads the export of a class, also after a spreadsheet has saved it. docs/serving.md has the format.
 
-// Answers is a file of answers.
+// Answers is an export.
 type Answers struct {
 	path    string
 	columns []column
 	voters  []voter
 }
 
-// column is a question as its heading names it. right is no choice if the server did not know the right one.
+// column is a question as its heading names it. step counts from 1. right is zero if the server did not know it.
 type column struct {
-	lesson, title, right string
-	step                 int
-	// isCurrent is set if the lesson has a question with this step and title today.
-	isCurrent bool
+	lesson, title string
+	step          int
+	right         lessonstate.Choice
 }
 
-// voter is a row with at least one vote. votes has them by their index in columns.
+func (c column) String() string { return fmt.Sprintf("%s step %d", c.lesson, c.step) }
+
+// voter is a row with at least one answer, or with a cell that is unclear.
 type voter struct {
-	File
-	place string
-	votes map[int]vote
+	name, key, place string
+	// votes has the answers by their index in columns.
+	votes  map[int]vote
+	doubts []string
 }
 
-// vote is a choice such as "1+3". at is zero if the time is unknown.
+// vote is an answer. at is zero if the time is unknown.
 type vote struct {
-	choice string
+	choice lessonstate.Choice
 	at     time.Time
 }
 
 var (
-	// AnswersHeadings finds the headings of a file of answers. Its group is the separator, which a spreadsheet can have changed.
-	AnswersHeadings = regexp.MustCompile(`(?i)(?:student|place|out of)[ "]*([,;\t]).*[(（]right[:：]`)
-	questionHeading = regexp.MustCompile(`(?i)^('?(.+?) (\d+)(?:: (.*))?) \(right: (.+)\)$`)
-	choicePattern   = regexp.MustCompile(`^\d(\+\d)*$`)
+	// AnswersHeadings finds the headings of an export.
+	AnswersHeadings = regexp.MustCompile(`(?i)(?:student|place|out of)[ "]*[,;\t|].*[(（]right[:：]`)
+	questionHeading = regexp.MustCompile(`(?i)^'?((.+?) (\d+)(?:: (.*))?) \(right: (.+)\)$`)
+	// answersColumns lets the reader of class lists find the separator and the row of the headings.
+	answersColumns = Columns{{"name", "student"}, {"id", "place"}}
 )
 
-// ParseAnswers reads a text that AnswersHeadings matches.
+// ParseAnswers reads an export that is text.
 func ParseAnswers(path, text string, e office.Encoding) (Answers, error) {
-	separator := AnswersHeadings.FindStringSubmatch(text)[1]
 	text, err := e.Decode(text)
 	if err != nil {
 		return Answers{}, say.Errorf(`the text is %w; save it as "CSV UTF-8", or give --encoding`, err)
 	}
-	reader := csv.NewReader(strings.NewReader(text))
-	reader.Comma, reader.LazyQuotes = rune(separator[0]), true
-	rows, err := reader.ReadAll()
+	records, err := splitText(text, answersColumns)
 	if err != nil {
-		return Answers{}, err
+		return Answers{}, say.Errorf("%s:%w", path, err)
 	}
-	records := say.Each(rows, func(cells []string) record { return record{cells: say.Each(cells, strings.TrimSpace)} })
-	a, headings := Answers{path: path}, records[0]
+	return answersIn(path, records)
+}
+
+// AnswersInWorkbook reads an export in the first sheet of an XLSX file. name is its path for the teacher.
+func AnswersInWorkbook(name, path string) (Answers, error) {
+	records, err := readFirstSheet(path)
+	if err != nil {
+		return Answers{}, say.Errorf(`it cannot be read as XLSX: %w; save it as "CSV UTF-8"`, err)
+	}
+	return answersIn(name, records)
+}
+
+// IsWorkbookOfAnswers reports whether a file is XLSX, and has the headings of an export.
+func IsWorkbookOfAnswers(path string) bool {
+	records, _ := readFirstSheet(path)
+	return slices.ContainsFunc(records, func(r record) bool { return AnswersHeadings.MatchString(strings.Join(r.cells, ",")) })
+}
+
+func readFirstSheet(path string) ([]record, error) {
+	book, err := office.OpenWorkbook(path)
+	if err != nil || len(book.Sheets) == 0 {
+		return nil, err
+	}
+	return recordsInSheet(book, 0)
+}
+
+func answersIn(path string, records []record) (Answers, error) {
 	isStudent := func(heading string) bool { return strings.HasSuffix(headingOf(heading), "student") } // it can have a garbled byte order mark
-	student, place, key := slices.IndexFunc(headings.cells, isStudent), headings.find("place"), headings.find("key")
-	if student < 0 || !slices.ContainsFunc(headings.cells, questionHeading.MatchString) {
-		return Answers{}, say.Errorf(`the first row needs the heading "student", and one such as "election 3: Who wins? (right: 2)"`)
+	at := slices.IndexFunc(records, func(r record) bool {
+		return slices.ContainsFunc(r.cells, isStudent) && slices.ContainsFunc(r.cells, questionHeading.MatchString)
+	})
+	if at < 0 {
+		return Answers{}, say.Errorf(`a row needs the heading "student", and one such as "election 3: Who wins? (right: 2)"`)
 	}
-	voters := say.Each(records[1:], func(r record) voter { // like a hand-in whose path names nobody
-		return voter{File{Path: "homework.raft", Root: ".", Student: strings.TrimPrefix(r.cell(student), "'"), Key: r.cell(key)}, r.cell(place), map[int]vote{}}
+	a, headings, rows := Answers{path: path}, records[at], records[at+1:]
+	student, place, key := slices.IndexFunc(headings.cells, isStudent), headings.find("place"), headings.find("key")
+	voters := say.Each(rows, func(r record) voter {
+		return voter{name: strings.TrimPrefix(r.cell(student), "'"), key: r.cell(key), place: r.cell(place), votes: map[int]vote{}}
 	})
 	for i, heading := range headings.cells {
 		m := questionHeading.FindStringSubmatch(heading)
 		if m == nil {
 			continue
 		}
-		times := slices.IndexFunc(headings.cells, func(other string) bool { return strings.EqualFold(other, m[1]+" (time)") })
-		for n, r := range records[1:] {
-			choice, written := r.cell(i), r.cell(times)
-			at, err := time.Parse(time.RFC3339, written)
-			switch {
-			case choice == "":
-			case !choicePattern.MatchString(choice), err != nil && written != "":
-				return Answers{}, say.Errorf("row %d, %s: %q at %q is no answer such as 1+3 at 2027-03-21T16:42:07+01:00", n+2, m[1], choice, written)
-			default:
-				voters[n].votes[len(a.columns)] = vote{choice, at}
-			}
+		right, _ := journal.ParseChoice(m[5])
+		c := column{lesson: m[2], step: number(m[3]), title: m[4], right: right}
+		times := slices.IndexFunc(headings.cells, func(other string) bool { return strings.EqualFold(strings.TrimPrefix(other, "'"), m[1]+" (time)") })
+		for n, r := range rows {
+			voters[n].read(len(a.columns), c, r.cell(i), r.cell(times))
 		}
-		a.columns = append(a.columns, column{lesson: m[2], step: number(m[3]), title: m[4], right: m[5]})
+		a.columns = append(a.columns, c)
 	}
-	a.voters = slices.DeleteFunc(voters, func(v voter) bool { return len(v.votes) == 0 })
+	a.voters = slices.DeleteFunc(voters, func(v voter) bool { return len(v.votes)+len(v.doubts) == 0 })
 	return a, nil
 }
 
-// IsOfStudent reports whether a path is that of a student's upload.
-func (c Class) IsOfStudent(f File) bool {
-	people := c.people
-	if people == nil {
-		people = say.Each(c.Students, func(name string) Person { return Person{Name: name} })
+// read adds the answer and the time in the cells of a column. A cell that is unclear is a doubt of this voter alone.
+func (v *voter) read(index int, c column, written, writtenTime string) {
+	choice, isChoice := journal.ParseChoice(strings.ReplaceAll(written, " ", ""))
+	if !isChoice {
+		v.doubts = append(v.doubts, fmt.Sprintf("%s: %q is no answer such as 2 or 1+3, and does not count", c, written))
 	}
-	e := newClassList(people, nil).evidenceOf(f, commonRoot([]File{{Root: f.Root + "/.."}}))
-	return e.anchor() >= 0 || e.upload.isCertain()
+	if choice == 0 {
+		return
+	}
+	at, err := time.Parse(time.RFC3339, writtenTime)
+	if err != nil && writtenTime != "" {
+		at, err = ParseMoment(writtenTime, time.Local)
+	}
+	if err != nil && writtenTime != "" {
+		v.doubts = append(v.doubts, fmt.Sprintf("%s: %q is no time, so the answer counts as punctual", c, writtenTime))
+	}
+	v.votes[index] = vote{choice, at}
 }
 
-// match finds the student of each voter. Without a class list, a name that is not among students is a new one.
-func (c Class) match(voters []voter, keys []Key, students []string) Class {
-	if c.people != nil {
-		return MatchClass(say.Each(voters, func(v voter) File { return v.File }), c.people, keys)
+// listCells returns what the export says, by the place of each cell. It leaves out the times, and what is computed.
+func (a Answers) listCells() map[string]string {
+	cells := map[string]string{}
+	for _, c := range a.columns {
+		cells["the right answer to "+c.String()] = journal.FormatChoice(c.right)
 	}
-	guessed, roster := Class{Doubts: map[int]Doubt{}}, newRoster(keys)
-	for i, v := range voters {
-		a, hasName := roster.headerAuthor(v.File)
-		if !hasName {
-			guessed.Doubts[i] = Doubt{Reason: "it has no name"}
+	for _, v := range a.voters {
+		cells["the name of place "+v.place] = v.name
+		for i, cast := range v.votes {
+			cells[fmt.Sprintf("the answer of place %s to %s", v.place, a.columns[i])] = journal.FormatChoice(cast.choice)
 		}
-		students = append(students, a.name)
-		known := slices.IndexFunc(students, func(name string) bool { return folded(name) == folded(a.name) })
-		guessed.Authors = append(guessed.Authors, students[known])
 	}
-	return guessed
+	return cells
+}
+
+// CompareWith names the first difference from the most similar class in some journals. It returns "" for the export of one.
+func (a Answers) CompareWith(journals []Journal) string {
+	own := a.listCells()
+	var fewest []string
+	for _, j := range journals {
+		for _, class := range journal.Replay(j.Events) {
+			differences := listDifferences(own, exportOf(class).listCells())
+			if differences == nil {
+				return ""
+			}
+			if fewest == nil || len(differences) < len(fewest) {
+				fewest = differences
+			}
+		}
+	}
+	if len(fewest) > 1 {
+		return fmt.Sprintf("%s; other differences: %d", fewest[0], len(fewest)-1)
+	}
+	return strings.Join(fewest, "")
+}
+
+// exportOf returns the export that the server of a class writes. It is empty for a class without answers.
+func exportOf(class *journal.Class) Answers {
+	rows := journal.Score([]*journal.Class{class}, class.Due).Export()
+	export, _ := answersIn("", say.Each(rows, func(cells []string) record { return record{cells: say.Each(cells, cleanCell)} }))
+	return export
+}
+
+func listDifferences(export, ofJournal map[string]string) (differences []string) {
+	all := maps.Clone(export)
+	maps.Copy(all, ofJournal)
+	for _, cell := range slices.Sorted(maps.Keys(all)) {
+		if export[cell] != ofJournal[cell] {
+			differences = append(differences, fmt.Sprintf("%s is %q, and in the journal %q", cell, export[cell], ofJournal[cell]))
+		}
+	}
+	return differences
 }

@@ -13,6 +13,7 @@ import (
 	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
 	"raftviz/internal/gradebook/office"
+	"raftviz/ui/lessons/journal"
 )
 
 // Book has the points of each student's best attempt at each task.
@@ -23,31 +24,59 @@ type Book struct {
 	order []string
 	// seen has the tasks whose solution each student has seen, by their first column. It is nil for a goal.
 	seen map[string]map[int]string
-	// late has each student's late attempts, by the name of the task or file. It is nil without a deadline.
-	late map[string]map[string]Late
+	// hasLateColumn is set if there is a deadline. lateAnswers has those that have cost each student a point.
+	hasLateColumn bool
+	lateAnswers   map[string][]Late
 	// doubts has what the teacher should check in each row. It is nil for a table without this column.
 	doubts map[string][]string
 	// ids has the cells of each student's IDs in the class list, and idHeadings the headings of these cells.
 	ids        map[string][]idCell
 	idHeadings []string
-	// questions has the questions that count, by their lesson. lessons has its keys in the order of their columns.
-	questions map[string][]*question
+	// questions has the number of questions that count, by their lesson. lessons has its keys in the order of their columns.
+	questions map[string]int
 	lessons   []string
+	// rightAnswers has their number by student and lesson.
+	rightAnswers map[[2]string]int
 }
 
 // Late is an attempt after the deadline, with the points that it would have got.
 type Late struct {
+	// Work is the name of the task, the file or the question.
+	Work string
 	// At is zero if only a platform's mark shows that the attempt is late.
 	At         time.Time
 	Points, Of int
 }
 
-// row has the points of each task that a student has tried, by the task's first column.
-type row map[int][]int
+// row has the attempts at each task that a student has tried, by the task's first column.
+type row map[int][]bookEntry
+
+// bookEntry has the points of a punctual attempt for each column, or else late.
+type bookEntry struct {
+	points []int
+	late   *Late
+}
+
+// judge returns the points of the attempt that counts, and the late one that would have got more. Each is nil for none.
+func judge(attempts []bookEntry) (points []int, costly *Late) {
+	counted, late := journal.Best(say.Each(attempts, func(a bookEntry) journal.Attempt {
+		if a.late != nil {
+			return journal.Attempt{Points: a.late.Points, IsLate: true}
+		}
+		return journal.Attempt{Points: sum(a.points)}
+	}))
+	if counted >= 0 {
+		points = attempts[counted].points
+	}
+	if late >= 0 {
+		costly = attempts[late].late
+	}
+	return points, costly
+}
 
 // New returns an empty book with these headings.
 func New(columns []string) *Book {
-	return &Book{columns: columns, rows: map[string]row{}, questions: map[string][]*question{}}
+	return &Book{columns: columns, rows: map[string]row{}, lateAnswers: map[string][]Late{}, questions: map[string]int{}, rightAnswers: map[[2]string]int{}}
 }
 
 // NewForTasks is New for a table with one more column after the total, which says who has seen a solution.
@@ -66,11 +95,15 @@ func (b *Book) Add(student string, first int, points []int) (again bool) {
 	if len(points) == 0 {
 		return false
 	}
-	before, again := b.rows[student][first]
-	if !again || sum(points) > sum(before) {
-		b.rows[student][first] = points
-	}
+	again = b.rows[student][first] != nil
+	b.rows[student][first] = append(b.rows[student][first], bookEntry{points: points})
 	return again
+}
+
+// Points returns what a student gets for the task whose first column this is.
+func (b *Book) Points(student string, first int) int {
+	points, _ := judge(b.rows[student][first])
+	return sum(points)
 }
 
 // SawSolution notes that a student has seen the solution of the task in a column. The book must be from NewForTasks.
@@ -81,39 +114,43 @@ func (b *Book) SawSolution(student string, column int, task string) {
 	b.seen[student][column] = task
 }
 
-// AddLateColumn gives the table a column that lists the attempts of AddLate.
-func (b *Book) AddLateColumn() { b.late = map[string]map[string]Late{} }
+// AddLateColumn gives the table a column that lists the late work which has cost points.
+func (b *Book) AddLateColumn() { b.hasLateColumn = true }
 
-// AddLate lists an attempt that does not count. For each task or file, the book keeps the first of the best attempts.
-func (b *Book) AddLate(student, work string, now Late) {
+// AddLate enters an attempt that does not count. first is as for Add.
+func (b *Book) AddLate(student string, first int, late Late) {
 	b.Add(student, 0, nil)
-	if b.late[student] == nil {
-		b.late[student] = map[string]Late{}
+	attempts := b.rows[student][first]
+	later := slices.IndexFunc(attempts, func(a bookEntry) bool { return a.late != nil && a.late.At.After(late.At) })
+	if later < 0 {
+		later = len(attempts)
 	}
-	before, again := b.late[student][work]
-	isEarlier := now.Points == before.Points && now.At.Before(before.At)
-	if !again || now.Points > before.Points || isEarlier {
-		b.late[student][work] = now
-	}
+	b.rows[student][first] = slices.Insert(attempts, later, bookEntry{late: &late})
 }
 
-func (b *Book) addQuestion(c column) *question {
-	if b.questions[c.lesson] == nil {
-		b.lessons = append(b.lessons, c.lesson)
+func (b *Book) addQuestion(lesson string) {
+	if b.questions[lesson] == 0 {
+		b.lessons = append(b.lessons, lesson)
 	}
-	q := &question{c, map[string]answer{}}
-	b.questions[c.lesson] = append(b.questions[c.lesson], q)
-	return q
+	b.questions[lesson]++
+}
+
+func (b *Book) addAnswer(student, lesson string, points int) {
+	b.rightAnswers[[2]string{student, lesson}] += points
+}
+
+func (b *Book) addLateAnswer(student, question string, at time.Time) {
+	b.lateAnswers[student] = append(b.lateAnswers[student], Late{Work: question, At: at, Points: 1, Of: 1})
 }
 
 func (b *Book) countRight(student, lesson string) int {
-	return sum(say.Each(b.questions[lesson], func(q *question) int { return q.answers[student].points }))
+	return b.rightAnswers[[2]string{student, lesson}]
 }
 
 // DescribeAnswers returns a student's scores, such as "election 3 of 4, ready 0 of 2". It is "" without any question.
 func (b *Book) DescribeAnswers(student string) string {
 	return strings.Join(say.Each(b.lessons, func(lesson string) string {
-		return fmt.Sprintf("%s %d of %d", lesson, b.countRight(student, lesson), len(b.questions[lesson]))
+		return fmt.Sprintf("%s %d of %d", lesson, b.countRight(student, lesson), b.questions[lesson])
 	}), ", ")
 }
 
@@ -162,29 +199,32 @@ func (b *Book) Students() []string {
 
 // Total returns the sum of a student's points.
 func (b *Book) Total(student string) (total int) {
-	for _, points := range b.rows[student] {
-		total += sum(points)
+	for first := range b.rows[student] {
+		total += b.Points(student, first)
 	}
 	return total
 }
 
-// WriteCSV writes the table. It keeps each ID exactly, and the other texts from being computed.
+// WriteCSV writes the table. It keeps each text from being computed, and each other ID exactly.
 func (b *Book) WriteCSV(w io.Writer) error {
-	return grade.WriteTable(w, say.Each(b.table(grade.AsText), func(row []any) []string {
+	return grade.WriteTable(w, say.Each(b.table(grade.AsText, grade.AsID), func(row []any) []string {
 		return say.Each(row, func(cell any) string { return fmt.Sprint(cmp.Or(cell, "")) })
 	}))
 }
 
 // WriteXLSX writes the table to a new file.
-func (b *Book) WriteXLSX(path string) error { return office.WriteTable(path, b.table(say.Printable)) }
+func (b *Book) WriteXLSX(path string) error {
+	return office.WriteTable(path, b.table(say.Printable, say.Printable))
+}
 
-// table returns cells that are a string or an int. A task without an attempt has nil. escape gets each text but the IDs.
-func (b *Book) table(escape func(string) string) [][]any {
+// table returns cells that are a string or an int. A task without an attempt has nil. escapeID gets the IDs, and escape
+// each other text.
+func (b *Book) table(escape, escapeID func(string) string) [][]any {
 	headings := slices.Concat([]string{"student"}, b.columns, []string{"total"})
 	if b.seen != nil {
 		headings = append(headings, "saw the solution")
 	}
-	if b.late != nil {
+	if b.hasLateColumn {
 		headings = append(headings, "late")
 	}
 	if b.doubts != nil {
@@ -194,15 +234,22 @@ func (b *Book) table(escape func(string) string) [][]any {
 	for _, lesson := range b.lessons {
 		headings = append(headings, lesson+": right answers", lesson+": questions")
 	}
-	rows := say.Each(b.Students(), func(student string) []any { return b.record(student, escape) })
+	rows := say.Each(b.Students(), func(student string) []any { return b.record(student, escape, escapeID) })
 	return slices.Insert(rows, 0, say.Each(headings, func(h string) any { return escape(h) }))
 }
 
 // record returns a student's row of the table.
-func (b *Book) record(student string, escape func(string) string) []any {
+func (b *Book) record(student string, escape, escapeID func(string) string) []any {
 	cells := make([]any, len(b.columns))
-	for first, points := range b.rows[student] {
-		copy(cells[first:], say.Each(points, func(p int) any { return p }))
+	late := slices.Clone(b.lateAnswers[student])
+	for first, attempts := range b.rows[student] {
+		points, costly := judge(attempts)
+		for i, p := range points {
+			cells[first+i] = p
+		}
+		if costly != nil {
+			late = append(late, *costly)
+		}
 	}
 	record := slices.Concat([]any{escape(student)}, cells, []any{b.Total(student)})
 	if b.seen != nil {
@@ -210,31 +257,31 @@ func (b *Book) record(student string, escape func(string) string) []any {
 		tasks := say.Each(slices.Sorted(maps.Keys(seen)), func(column int) string { return seen[column] })
 		record = append(record, escape(strings.Join(tasks, ", ")))
 	}
-	if b.late != nil {
-		record = append(record, escape(describeLate(b.late[student])))
+	if b.hasLateColumn {
+		record = append(record, escape(describeLate(late)))
 	}
 	if b.doubts != nil {
 		record = append(record, escape(b.Doubts(student)))
 	}
 	ids := b.IDs(student)
 	for _, heading := range b.idHeadings {
-		record = append(record, ids[heading])
+		record = append(record, escapeID(ids[heading]))
 	}
 	for _, lesson := range b.lessons {
-		record = append(record, b.countRight(student, lesson), len(b.questions[lesson]))
+		record = append(record, b.countRight(student, lesson), b.questions[lesson])
 	}
 	return record
 }
 
-func describeLate(attempts map[string]Late) string {
+func describeLate(attempts []Late) string {
 	var parts []string
-	for _, work := range slices.Sorted(maps.Keys(attempts)) {
-		late := attempts[work]
+	slices.SortFunc(attempts, func(a, b Late) int { return strings.Compare(a.Work, b.Work) })
+	for _, late := range attempts {
 		when := ""
 		if !late.At.IsZero() {
 			when = " at " + late.At.Format(time.DateTime)
 		}
-		parts = append(parts, fmt.Sprintf("%s (%d of %d points%s)", work, late.Points, late.Of, when))
+		parts = append(parts, fmt.Sprintf("%s (%d of %d points%s)", late.Work, late.Points, late.Of, when))
 	}
 	return strings.Join(parts, ", ")
 }

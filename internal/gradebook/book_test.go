@@ -73,8 +73,9 @@ func TestTheColumnLateHasTheFirstOfTheBestLateAttempts(t *testing.T) {
 	b := New([]string{"a"})
 	b.AddLateColumn()
 	b.Add("Ben", 0, []int{1})
+	b.AddLate("Ben", 0, Late{Work: "a", Points: 1, Of: 1}) // it has cost him nothing
 	for _, attempt := range []struct{ day, points int }{{1, 0}, {3, 1}, {2, 1}, {4, 1}, {5, 0}} {
-		b.AddLate("Anna", "=a", Late{At: time.Date(2027, 3, attempt.day, 0, 0, 0, 0, time.UTC), Points: attempt.points, Of: 1})
+		b.AddLate("Anna", 0, Late{Work: "=a", At: time.Date(2027, 3, attempt.day, 0, 0, 0, 0, time.UTC), Points: attempt.points, Of: 1})
 	}
 	var got strings.Builder
 	want := "\ufeffstudent,a,total,late\nAnna,,0,'=a (1 of 1 points at 2027-03-02 00:00:00)\nBen,1,1,\n"

@@ -8,9 +8,10 @@ import (
 func TestTheTableEndsWithTheIDsOfTheList(t *testing.T) {
 	for list, want := range map[string]string{
 		"Student,SIS User ID,ID,Login,Preferred name,alias\nAnna Li,00123,4711,7a@uni.edu,Ann,anni\nBo Wu,1234567890123456,1.2E+15,=bo,,\n": "SIS User ID,ID,Login\n" +
-			"Anna Li,0,,00123,4711,7a@uni.edu\nBo Wu,0,,1234567890123456,,=bo\n",
+			"Anna Li,0,,00123,4711,7a@uni.edu\nBo Wu,0,,1234567890123456,,'=bo\n",
 		"Student,ID,Login\nAnna Li,301 234\u00a0567,mar23\nBo Wu,\"A  1\t2\",\"a;b\"\n": "ID,Login\nAnna Li,0,,301 234\u00a0567,mar23\nBo Wu,0,,\"A  1\t2\",\"a;b\"\n",
 		"Student,ID\nAnna Li,\"=\"\"007\"\"\"\nBo Wu,2.0270101E7\n":                     "ID\nAnna Li,0,,007\nBo Wu,0,,20270101\n",
+		"Student,ID\nAnna Li,\x1b[31m7001\nBo Wu,@x\n":                                  "ID\nAnna Li,0,,\\x1b[31m7001\nBo Wu,0,,'@x\n",
 		"Student,ID\nAnna Li,01e5\nBo Wu,3-4\n":                                         "ID\nAnna Li,0,,01e5\nBo Wu,0,,3-4\n",
 		"Anna Li 0012345 ali@uni.edu\nBo Wu 4711000\n":                                  "id,id 2\nAnna Li,0,,0012345,ali@uni.edu\nBo Wu,0,,4711000,\n",
 	} {

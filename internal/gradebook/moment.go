@@ -14,7 +14,8 @@ import (
 // ParseMoment reads a date, with an optional time and zone. A date alone means its last second, and the default zone is
 // local. It refuses a text with two meanings, and one whose meaning would depend on today's date.
 func ParseMoment(text string, local *time.Location) (time.Time, error) {
-	text = clockWords.Replace(norm.NFKC.String(text))
+	text = noon.ReplaceAllString(norm.NFKC.String(text), "12:00")
+	text = midnight.ReplaceAllString(text, "23:59:59")
 	text = isoTime.ReplaceAllString(text, "$1 $2")
 	text = attachedZone.ReplaceAllString(text, "$1 $2")
 	text, offset := cutMatch(text, offsetPattern)
@@ -43,7 +44,8 @@ const (
 )
 
 var (
-	clockWords = strings.NewReplacer("noon", "12:00", "midnight", "23:59:59")
+	noon     = regexp.MustCompile(`(?i)\bnoon\b`)
+	midnight = regexp.MustCompile(`(?i)\bmidnight\b`)
 	// isoTime and attachedZone find the places in "2027-03-21T17:00+08:00" at which people type a blank.
 	isoTime       = regexp.MustCompile(`(\d)[Tt_](\d)`)
 	attachedZone  = regexp.MustCompile(`(:\d\d)(?:\.\d+)?([-+Zz]|\s|$)`)

@@ -4,17 +4,17 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"raftviz/cluster/say"
+	"raftviz/ui/lessons/journal"
 	"raftviz/walkthrough"
 )
 
-// Quiz judges files of answers. A question counts once, also if several files or rows have it.
+// Quiz gives the result of journal.Score to the students of a class list.
 type Quiz struct {
 	// Book gets the answers of the students of Class.
 	Book  *Book
@@ -27,133 +27,164 @@ type Quiz struct {
 	Note func(string)
 }
 
-// question has the answer of each student that counts.
-type question struct {
-	column
-	answers map[string]answer
+// Journal is the file of a journal.
+type Journal struct {
+	Path   string
+	Events []journal.Event
 }
 
-// answer is a judged vote. place names the folder of its file, and the place in that class.
-type answer struct {
-	points int
-	at     time.Time
-	place  string
+// HasFound reports whether a file was in the journal's folder before the journal.
+func (j Journal) HasFound(name string) bool {
+	return slices.ContainsFunc(j.Events, func(e journal.Event) bool { return e.Kind == journal.ExportFound && e.File == name })
 }
 
-func (c column) String() string { return fmt.Sprintf("%s step %d", c.lesson, c.step) }
-
-// isIn reports whether a lesson has the question. l can be nil.
-func (c column) isIn(l *walkthrough.Lesson) bool {
-	hasStep := l != nil && 1 <= c.step && c.step <= len(l.Steps)
-	return hasStep && l.Steps[c.step-1].Question != nil && l.Steps[c.step-1].Title == c.title
+// classFile is the file of a class. rows has the voters of an export, and is nil for a journal.
+type classFile struct {
+	path string
+	rows []voter
 }
 
-// Enter gives the book the questions of the files, with those of the lecture first.
-func (z Quiz) Enter(ctx context.Context, files []Answers) {
-	slices.SortFunc(files, func(a, b Answers) int { // answers-10.csv is newer than answers-2.csv
+// describe returns the beginning of a doubt about a voter of the class.
+func (s classFile) describe(v *journal.Voter) string {
+	place := strconv.Itoa(v.Places[0])
+	if s.rows != nil {
+		place = s.rows[v.Places[0]-1].place
+	}
+	return fmt.Sprintf("%s, place %s %q: ", s.path, place, v.Name)
+}
+
+// listDoubts returns the unclear cells in a voter's rows of an export.
+func (s classFile) listDoubts(v *journal.Voter) (doubts []string) {
+	for _, place := range v.Places {
+		if s.rows != nil {
+			doubts = append(doubts, s.rows[place-1].doubts...)
+		}
+	}
+	return doubts
+}
+
+// Enter gives the book the questions of the classes, with those of the lecture first.
+func (z Quiz) Enter(ctx context.Context, journals []Journal, exports []Answers) {
+	classes, sources := z.replay(journals)
+	slices.SortFunc(exports, func(a, b Answers) int { // answers-10.csv is newer than answers-2.csv
 		return cmp.Or(cmp.Compare(len(a.path), len(b.path)), strings.Compare(a.path, b.path))
 	})
-	for _, file := range files {
-		z.complete(ctx, file.columns)
-		z.enterVotes(file, z.findQuestions(file))
+	for _, export := range exports {
+		classes, sources[export.path] = append(classes, z.classOf(ctx, export)), classFile{export.path, export.voters}
+	}
+	scores := journal.Score(classes, z.Due)
+	voters := z.findStudents(scores.Voters, sources)
+	for _, q := range scores.Questions {
+		if q.Right == 0 {
+			z.Note(fmt.Sprintf("%s does not count, because its right answer is unknown; write it into the heading of the export, as in (right: 2), or resume the class", nameQuestion(q)))
+			continue
+		}
+		z.Book.addQuestion(q.Name)
+		for _, student := range z.Book.Students() {
+			z.enter(q, student, voters[student], sources)
+		}
 	}
 	order := slices.Concat(say.Each(z.Lecture.Lessons, func(l *walkthrough.Lesson) string { return l.NameAmong(z.Lecture.Lessons) }), z.Book.lessons)
 	slices.SortFunc(z.Book.lessons, func(a, b string) int { return cmp.Compare(slices.Index(order, a), slices.Index(order, b)) })
 }
 
-// complete compares the columns with the lessons. Those of 0.17.0 name a lesson's file, and lack the right answers that were not shown.
-func (z Quiz) complete(ctx context.Context, columns []column) {
-	solved := map[*walkthrough.Lesson][]int{}
-	for i, c := range columns {
-		l := z.Lecture.FindNamed(c.lesson)
-		if l == nil {
-			columns[i].isCurrent = c.isIn(walkthrough.OwnLesson("en", c.lesson))
-			continue
-		}
-		columns[i].lesson, columns[i].isCurrent = l.NameAmong(z.Lecture.Lessons), c.isIn(l)
-		if choicePattern.MatchString(c.right) || !c.isIn(l) {
-			continue
-		}
-		if solved[l] == nil {
-			solved[l], _ = l.RightChoices(ctx) // a lesson that fails has no right answers after its error
-		}
-		options := l.Steps[c.step-1].Question.OptionsOf(solved[l][c.step-1])
-		columns[i].right = strings.Join(say.Each(options, func(option int) string { return strconv.Itoa(option + 1) }), "+")
-	}
-}
-
-// sameQuestion has the ways to recognise a question, the surest first. An edit of the lesson can move it or change its title.
-var sameQuestion = []func(a, b column) bool{
-	func(a, b column) bool { return a.step == b.step && a.title == b.title },
-	func(a, b column) bool { return a.title == b.title && !(a.isCurrent && b.isCurrent) },
-	func(a, b column) bool { return a.step == b.step },
-}
-
-// findQuestions returns the book's question for each column, and adds the new ones. It is nil if the column does not count.
-func (z Quiz) findQuestions(file Answers) []*question {
-	b, found := z.Book, make([]*question, len(file.columns))
-	for _, isSame := range sameQuestion {
-		for i, c := range file.columns {
-			fits := func(q *question) bool { return isSame(q.column, c) && !slices.Contains(found, q) }
-			if at := slices.IndexFunc(b.questions[c.lesson], fits); at >= 0 && found[i] == nil {
-				found[i] = b.questions[c.lesson][at]
+// replay returns the classes of the journals, and their files by the ID of each class.
+func (z Quiz) replay(journals []Journal) (classes []*journal.Class, sources map[string]classFile) {
+	var events []journal.Event
+	sources = map[string]classFile{}
+	for _, j := range journals {
+		for _, e := range j.Events {
+			if e.Kind == journal.LessonVersion {
+				e.Name = z.nameLesson(e.Name)
 			}
+			events, sources[e.Class] = append(events, e), classFile{path: j.Path}
 		}
 	}
-	for i, c := range file.columns {
-		if !choicePattern.MatchString(c.right) {
-			z.Note(fmt.Sprintf("%s: %s does not count, because its right answer is unknown; write it into the heading, as in (right: 2)", file.path, c))
-			found[i] = nil
-		} else if found[i] == nil {
-			found[i] = b.addQuestion(c)
+	classes = journal.Replay(events)
+	for _, c := range classes {
+		if c.Due != nil && z.Due == nil {
+			z.Note(fmt.Sprintf("the students of %s saw the deadline %s; without --due, their late work counts too", sources[c.ID].path, FormatMoment(*c.Due, time.Local)))
 		}
 	}
-	return found
+	return classes, sources
 }
 
-// enterVotes judges the votes of a file. questions is the result of findQuestions.
-func (z Quiz) enterVotes(file Answers, questions []*question) {
-	class := z.Class.match(file.voters, z.Keys, slices.Concat(z.Class.Students, z.Book.Students()))
-	for n, v := range file.voters {
-		row, student := fmt.Sprintf("%s, place %s %q: ", file.path, v.place, v.Student), class.Authors[n]
-		if d := class.Doubts[n]; student == "" {
-			z.doubt(row+"it counts for nobody: "+d.Reason, d.Students...)
+// nameLesson returns the name that a lesson has in the lecture. An export of 0.17.0 has that of its file.
+func (z Quiz) nameLesson(name string) string {
+	if l := z.Lecture.FindNamed(name); l != nil {
+		return l.NameAmong(z.Lecture.Lessons)
+	}
+	return name
+}
+
+func nameQuestion(q *journal.Question) string {
+	return fmt.Sprintf("%s step %d", q.Name, q.Step.Step+1)
+}
+
+// findStudents gives each student who has answered a row in the book, and returns their voters.
+func (z Quiz) findStudents(all []*journal.Voter, sources map[string]classFile) map[string][]*journal.Voter {
+	all = slices.DeleteFunc(slices.Clone(all), func(v *journal.Voter) bool { return len(v.Marks)+len(sources[v.Class].listDoubts(v)) == 0 })
+	files := say.Each(all, func(v *journal.Voter) File { // like a hand-in whose path names nobody
+		return File{Path: "homework.raft", Root: ".", Student: v.Name, Key: v.Key}
+	})
+	class, voters := z.Class.match(files, z.Keys, slices.Concat(z.Class.Students, z.Book.Students())), map[string][]*journal.Voter{}
+	for n, v := range all {
+		from, student, d := sources[v.Class], class.Authors[n], class.Doubts[n]
+		if student == "" {
+			z.doubt(from.describe(v)+"it counts for nobody: "+d.Reason, d.Students...)
 			continue
-		} else if d.Reason != "" {
-			z.doubt(row+d.Reason, d.Students...)
+		}
+		if d.Reason != "" {
+			z.doubt(from.describe(v)+d.Reason, d.Students...)
+		}
+		for _, doubt := range from.listDoubts(v) {
+			z.doubt(from.describe(v)+doubt, student)
 		}
 		z.Book.Add(student, 0, nil)
-		for i, q := range questions {
-			if cast, hasVoted := v.votes[i]; hasVoted && q != nil {
-				now := answer{at: cast.at, place: filepath.Join(filepath.Dir(file.path), v.place)}
-				if cast.choice == file.columns[i].right {
-					now.points = 1
-				}
-				z.enter(q, student, now, row)
-			}
+		voters[student] = append(voters[student], v)
+	}
+	return voters
+}
+
+// enter gives a student the best answer of their voters, because anybody can give a name without a key.
+func (z Quiz) enter(q *journal.Question, student string, voters []*journal.Voter, sources map[string]classFile) {
+	var attempts []journal.Attempt
+	var answers []journal.Answer
+	for _, v := range voters {
+		m := v.Marks[q]
+		if m.Counted.Choice != 0 {
+			attempts, answers = append(attempts, journal.Attempt{Points: pointsOf(m.Counted)}), append(answers, m.Counted)
+		}
+		if m.Late.Choice != 0 {
+			attempts, answers = append(attempts, journal.Attempt{Points: pointsOf(m.Late), IsLate: true}), append(answers, m.Late)
+		}
+	}
+	counted, costly := journal.Best(attempts)
+	if costly >= 0 {
+		z.Book.addLateAnswer(student, nameQuestion(q), answers[costly].Time.In(z.Due.Location()))
+	}
+	if counted < 0 {
+		return
+	}
+	z.Book.addAnswer(student, q.Name, attempts[counted].Points)
+	if z.Due != nil && answers[counted].Time.IsZero() {
+		z.Note("some answers have no time, and count")
+	}
+	for _, v := range voters {
+		switch m := v.Marks[q]; {
+		case m.Counted.Choice != 0 && m.Counted.IsRight != answers[counted].IsRight:
+			z.doubt(fmt.Sprintf("%sits answer to %s is wrong, and the right one of another place with this name counts", sources[v.Class].describe(v), nameQuestion(q)), student)
+		case m.IsDisputed:
+			z.doubt(fmt.Sprintf("%s%s was answered again after its result, and the first answer counts", sources[v.Class].describe(v), nameQuestion(q)), student)
 		}
 	}
 }
 
-// enter keeps the last punctual answer of a student's first place. At another place, they can have seen the result already.
-// row begins a doubt.
-func (z Quiz) enter(q *question, student string, now answer, row string) {
-	if z.Due != nil && now.at.After(*z.Due) {
-		z.Book.AddLate(student, q.String(), Late{At: now.at.In(z.Due.Location()), Points: now.points, Of: 1})
-		return
+func pointsOf(a journal.Answer) int {
+	if a.IsRight {
+		return 1
 	}
-	if z.Due != nil && now.at.IsZero() {
-		z.Note("some answers have no time, and count")
-	}
-	before, again := q.answers[student]
-	isChangedVote := now.place == before.place && !now.at.Before(before.at)
-	isFromEarlierPlace := now.place != before.place && now.at.Before(before.at)
-	if !again || isChangedVote || isFromEarlierPlace {
-		q.answers[student] = now
-	}
-	if again && before.points != now.points {
-		z.doubt(fmt.Sprintf("%sanother row has a different answer to %s; points: %d", row, q, q.answers[student].points), student)
-	}
+	return 0
 }
 
 func (z Quiz) doubt(text string, students ...string) {
@@ -161,4 +192,32 @@ func (z Quiz) doubt(text string, students ...string) {
 	for _, student := range students {
 		z.Book.AddDoubt(student, text)
 	}
+}
+
+// IsOfStudent reports whether a path is that of a student's upload.
+func (c Class) IsOfStudent(f File) bool {
+	people := c.people
+	if people == nil {
+		people = say.Each(c.Students, func(name string) Person { return Person{Name: name} })
+	}
+	e := newClassList(people, nil).evidenceOf(f, commonRoot([]File{{Root: f.Root + "/.."}}))
+	return e.anchor() >= 0 || e.upload.isCertain()
+}
+
+// match finds the student of each voter. Without a class list, a name that is not among students is a new one.
+func (c Class) match(voters []File, keys []Key, students []string) Class {
+	if c.people != nil {
+		return MatchClass(voters, c.people, keys)
+	}
+	guessed, roster := Class{Doubts: map[int]Doubt{}}, newRoster(keys)
+	for i, v := range voters {
+		a, hasName := roster.headerAuthor(v)
+		if !hasName {
+			guessed.Doubts[i] = Doubt{Reason: "it has no name"}
+		}
+		students = append(students, a.name)
+		known := slices.IndexFunc(students, func(name string) bool { return folded(name) == folded(a.name) })
+		guessed.Authors = append(guessed.Authors, students[known])
+	}
+	return guessed
 }

@@ -2,7 +2,6 @@ package gradebook
 
 import (
 	"fmt"
-	"math/rand/v2"
 	"regexp"
 	"strings"
 	"testing"
@@ -36,7 +35,7 @@ func gradeAnswers(t *testing.T, z Quiz, pathsAndTexts ...string) (table, notes s
 	if z.Due != nil {
 		z.Book.AddLateColumn()
 	}
-	z.Enter(t.Context(), files)
+	z.Enter(t.Context(), nil, files)
 	var b strings.Builder
 	_ = z.Book.WriteCSV(&b)
 	return strings.TrimPrefix(b.String(), "\ufeff"), notes
@@ -74,17 +73,18 @@ func TestQuestionsWithOneTitleStayApart(t *testing.T) {
 }
 
 func TestDifferentAnswersOfOneStudentAreADoubt(t *testing.T) {
-	const headings = "student,place,week 2: Who? (right: 1),week 2: Who? (time)\n"
-	for name, c := range map[string]struct{ first, second, score string }{
-		"the first place":    {"Anna,1,2," + due + "\nanna,2,1," + early, "", "1,1"},
-		"not the second":     {"Anna,1,2," + early, "anna,2,1," + due, "0,1"},
-		"a changed vote":     {"Anna,1,2," + early, "Anna,1,1," + due, "1,1"},
-		"an older copy":      {"Anna,1,2," + due, "Anna,1,1," + early, "0,1"},
-		"an edited cell":     {"Anna,1,2," + early, "Anna,1,1," + early, "1,1"},
-		"two files, no time": {"Anna,1,1,", "Anna,1,2,", "0,1"},
+	const headings = "student,place,week 2: Who? (right: 1),key,week 2: Who? (time)\n"
+	const ofKey, ofName = "after its result, and the first answer counts", "the right one of another place with this name counts"
+	for name, c := range map[string]struct{ first, second, doubt, score string }{
+		"a key in two classes":      {"Anna,1,2,k," + early, "Anna,1,1,k," + due, ofKey, "0,1"},
+		"the same, in other files":  {"Anna,1,1,k," + due, "Anna,2,2,k," + early, ofKey, "0,1"},
+		"another's name, first":     {"Anna,1,2,," + early + "\nanna,2,1,," + due, "", ofName, "1,1"},
+		"another's name, later":     {"Anna,1,1,," + early, "anna,2,2,," + due, ofName, "1,1"},
+		"the name of somebody else": {"Anna,1,1,k," + due, "Anna,1,2,," + early, ofName, "1,1"},
+		"two files, no time":        {"Anna,1,1,,", "Anna,1,2,,", ofName, "1,1"},
 	} {
 		table, _ := gradeAnswers(t, Quiz{}, "answers-10.csv", headings+c.second, "answers-2.csv", headings+c.first)
-		if !strings.HasSuffix(table, "a different answer to week step 2; points: "+c.score[:1]+`",`+c.score+"\n") {
+		if !strings.HasSuffix(table, c.doubt+`",`+c.score+"\n") {
 			t.Errorf("%s: the table is\n%s", name, table)
 		}
 	}
@@ -132,29 +132,61 @@ func TestTheLessonsSupplyTheirOrderAndMissingRightAnswers(t *testing.T) {
 	table, notes := gradeAnswers(t, z, "answers.csv", "student,place,other 1 (right: 1),'02-a 1: Who? (right: not shown yet),'01-b 1: Who? (right: 2),"+
 		"a 1: Why? (right: unknown),a 0: Who? (right: unknown),a 2: Who? (right: unknown)\nAnna,1,1,1+3,1+3,1+3,1+3,1+3\n")
 	const want = "student,total,b: right answers,b: questions,a: right answers,a: questions,other: right answers,other: questions\nAnna,0,0,1,1,1,1,1\n"
-	if table != want || strings.Count(notes, "its right answer is unknown") != 3 {
+	if table != want || strings.Count(notes, "does not count") != 3 {
 		t.Errorf("the table is\n%s%s", table, notes)
 	}
 }
 
-func TestADamagedFileOfAnswersIsAnError(t *testing.T) {
+func TestAnUnclearCellIsADoubtOfItsStudentAlone(t *testing.T) {
+	deadline, _ := time.Parse(time.RFC3339, due)
 	for row, want := range map[string]string{
-		"Anna,1,x,":                "row 2, week 2: \"x\"",
-		"Anna,1,1,21.03.2027 9:00": "21.03.2027 9:00",
-		"Anna,1":                   "line 2",
-		"J\xfcrgen,1,1,":           "--encoding",
+		"Anna,1,x,":                          `""x"" is no answer .*,0,1`,
+		"Anna,1,1,soon":                      `""soon"" is no time.*,1,1`,
+		"Anna,1,1.0,2027-03-21 16:00:00Z":    "^Anna,0,,1,1",
+		"Anna,1,1,2027-03-21T18:00:00+0000":  `^Anna,0,week step 2 \(1 of 1.*,0,1`,
+		"Anna,1,1\n \nCarl,3\n,,,\nDora,4,,": "^Anna,0,,1,1",
 	} {
-		_, err := ParseAnswers("answers.csv", "student,place,week 2 (right: 1),week 2 (time)\n"+row, office.Encoding{})
-		if err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("%q: %v", row, err)
+		text := "student,place,week 2 (right: 1),week 2 (time)\n" + row + "\nBen,2,1," + early
+		table, _ := gradeAnswers(t, Quiz{Due: &deadline}, "answers.csv", text)
+		if !regexp.MustCompile(`(?m)` + want + `\nBen,0,,+1,1\n\z`).MatchString(table) {
+			t.Errorf("%q: the table is\n%s", row, table)
 		}
 	}
 }
 
-func TestAFileOfAnswersNeedsItsHeadings(t *testing.T) {
-	for _, text := range []string{"place,week 2 (right: 1)\n1,1\n", "student,week 2 （right：1）\nAnna,1\n", "Marks,\nstudent,week 2 (right: 1)\n"} {
-		if _, err := ParseAnswers("answers.csv", text, office.Encoding{}); err == nil || !strings.Contains(err.Error(), "the first row needs") {
+func TestAnExportIsReadAsASpreadsheetSavesIt(t *testing.T) {
+	const text = "student,place,week 2: Who? (right: 1+3)\nAnna,1,1+3\n"
+	for _, saved := range []string{strings.ReplaceAll(text, ",", "\t"), "sep=;\n" + strings.ReplaceAll(text, ",", ";"), "Marks,,\n\n" + text} {
+		if table, _ := gradeAnswers(t, Quiz{}, "answers.txt", saved); !strings.HasSuffix(table, "\nAnna,0,1,1\n") {
+			t.Errorf("%q: the table is\n%s", saved, table)
+		}
+	}
+}
+
+func TestAnExportNeedsItsHeadingsAndAKnownEncoding(t *testing.T) {
+	for text, want := range map[string]string{
+		"place,week 2 (right: 1)\n1,1\n":           "a row needs",
+		"student,week 2 （right：1）\nAnna,1\n":       "a row needs",
+		"student,week 2 (right: 1)\nJ\xfcrgen,1\n": "--encoding",
+	} {
+		if _, err := ParseAnswers("answers.csv", text, office.Encoding{}); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: %v", text, err)
+		}
+	}
+}
+
+func TestAnExportCountsOnlyTheQuestionsThatTheTeachersLessonStillHas(t *testing.T) {
+	l, err := walkthrough.Parse("week.md", "+++\ntitle = 'T'\nlang = 'en'\nminutes = 1\n+++\n## Who?\n```question ordered\nWho?\n- [x] a\n- b\n```\n")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for heading, counts := range map[string]bool{
+		"week 1: Who? (right: 2)": true, "week 4: Who? (right: 1)": true, "week 1: Old title (right: 1)": true,
+		"week 1: Replaced (right: 2)": false, "week 2: Removed (right: 1)": false,
+	} {
+		table, notes := gradeAnswers(t, Quiz{Lecture: walkthrough.Course{Lessons: []*walkthrough.Lesson{l}}}, "answers.csv", "student,place,"+heading+"\nAnna,1,1\n")
+		if strings.Contains(table, "week: questions") != counts || strings.Contains(notes, "no longer has") == counts {
+			t.Errorf("%s: the table is\n%s%s", heading, table, notes)
 		}
 	}
 }
@@ -173,40 +205,6 @@ func TestAStudentsUploadIsNoFileOfTheClass(t *testing.T) {
 	} {
 		if got := guessed.IsOfStudent(File{Root: file[0], Path: file[1]}); got != want {
 			t.Errorf("%q: %v", file, got)
-		}
-	}
-}
-
-// Each file is a copy of the ledger at some moment. The expected scores come from the votes alone.
-func TestScoresEqualAPlainLedger(t *testing.T) {
-	const students, questions = 4, 5
-	for seed := range uint64(50) {
-		r := rand.New(rand.NewPCG(seed, 0))
-		var choices, times [students][questions]string
-		var files []string
-		for file := range 1 + r.IntN(4) {
-			for second := range 8 {
-				s, q := r.IntN(students), r.IntN(questions)
-				choices[s][q], times[s][q] = fmt.Sprint(1+r.IntN(2)), time.Unix(int64(file*8+second), 0).Format(time.RFC3339)
-			}
-			text := "student,place"
-			for _, ending := range []string{"(right: 2)", "(time)"} {
-				for q := range questions {
-					text += fmt.Sprintf(",week %d: A tick %s", q+1, ending)
-				}
-			}
-			for s := range students {
-				text += fmt.Sprintf("\n%c,%d,%s,%s", 'A'+s, s, strings.Join(choices[s][:], ","), strings.Join(times[s][:], ","))
-			}
-			files = append(files, fmt.Sprintf("%d-%d.csv", r.IntN(9), file), text)
-		}
-		table, _ := gradeAnswers(t, Quiz{}, files...)
-		for s := range students {
-			all := strings.Join(choices[s][:], "")
-			want := fmt.Sprintf(`(?m)^%c,.*,%d,%d$`, 'A'+s, strings.Count(all, "2"), questions)
-			if regexp.MustCompile(want).MatchString(table) != (all != "") {
-				t.Fatalf("seed %d: the table is\n%swant %s", seed, table, want)
-			}
 		}
 	}
 }

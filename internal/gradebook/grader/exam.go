@@ -1,4 +1,4 @@
-package main
+package grader
 
 import (
 	"context"
@@ -13,11 +13,12 @@ import (
 	"raftviz/walkthrough"
 )
 
-// exam is the first argument of raftviz grade: a goal, or the tasks of lessons.
-type exam interface {
-	// run grades a file in this process. An error is not the student's fault.
-	run(file string, steps int) ([]grade.Mark, error)
-	failed(file string, why error) grade.Mark
+// Exam is the first argument of raftviz grade: a goal, or the tasks of lessons.
+type Exam interface {
+	// Run grades a file in this process. An error is not the student's fault.
+	Run(file string, steps int) ([]grade.Mark, error)
+	// Failed returns the mark of a file that could not be run.
+	Failed(file string, why error) grade.Mark
 	// columns returns the headings of the table, and points the cells of a mark from the column Mark.Index on.
 	columns() []string
 	points(m grade.Mark) []int
@@ -25,8 +26,8 @@ type exam interface {
 	wrongTasks(ctx context.Context) []string
 }
 
-// openExam opens a goal, a lesson's file, a lesson of the course, or a folder of lessons.
-func openExam(name, language string) (exam, error) {
+// OpenExam opens a goal, a lesson's file, a lesson of the course, or a folder of lessons.
+func OpenExam(name, language string) (Exam, error) {
 	if info, err := os.Stat(name); err != nil || info.IsDir() {
 		switch l := walkthrough.OwnLesson(language, name); { // the child for each file does this again, so it must be quick
 		case l != nil:
@@ -60,12 +61,12 @@ func isLessonFile(path string) bool {
 // goalExam has a column for each check.
 type goalExam struct{ goal *grade.Goal }
 
-func (e goalExam) run(file string, steps int) ([]grade.Mark, error) {
+func (e goalExam) Run(file string, steps int) ([]grade.Mark, error) {
 	r, err := e.goal.Grade(file, steps)
 	return []grade.Mark{{Result: r}}, err
 }
 
-func (e goalExam) failed(file string, why error) grade.Mark {
+func (e goalExam) Failed(file string, why error) grade.Mark {
 	return grade.Mark{Result: e.goal.Failed(file, why)}
 }
 
@@ -81,7 +82,7 @@ type lessonExam struct {
 	tasks   grade.Assignments
 }
 
-func tasksOf(lessons ...*walkthrough.Lesson) exam {
+func tasksOf(lessons ...*walkthrough.Lesson) Exam {
 	e := lessonExam{lessons: lessons}
 	for _, l := range lessons {
 		e.tasks = append(e.tasks, l.Assignments()...)
@@ -89,11 +90,11 @@ func tasksOf(lessons ...*walkthrough.Lesson) exam {
 	return e
 }
 
-func (e lessonExam) run(file string, steps int) ([]grade.Mark, error) {
+func (e lessonExam) Run(file string, steps int) ([]grade.Mark, error) {
 	return e.tasks.Grade(file, steps)
 }
 
-func (e lessonExam) failed(file string, why error) grade.Mark { return e.tasks.Failed(file, why) }
+func (e lessonExam) Failed(file string, why error) grade.Mark { return e.tasks.Failed(file, why) }
 
 func (e lessonExam) columns() []string {
 	return say.Each(e.tasks, func(a grade.Assignment) string {
@@ -115,4 +116,9 @@ func (e lessonExam) wrongTasks(ctx context.Context) (warnings []string) {
 		}
 	}
 	return warnings
+}
+
+func firstLine(text string) string {
+	first, _, _ := strings.Cut(text, "\n")
+	return first
 }

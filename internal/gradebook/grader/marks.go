@@ -1,11 +1,10 @@
-package main
+package grader
 
 import (
 	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -19,13 +18,13 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/transcript"
 	"raftviz/internal/gradebook"
+	"raftviz/ui/lessons/journal"
 	"raftviz/ui/screen/exit"
 )
 
 // markSheet prints the results of raftviz grade.
 type markSheet struct {
-	*grading
-	exam     exam
+	*Grader
 	ofLesson bool
 	// countsFiles is set for the list of a goal without keys or a class list, which has no names.
 	countsFiles bool
@@ -37,34 +36,34 @@ type markSheet struct {
 	width int
 	// reached says for each student whether one of their files has reached its goal.
 	reached map[string]bool
+	// objects has those of --json that wait for the last file, because the cost of late work depends on the others.
+	objects []func() error
 	// clearBar removes the progress bar from the line on which the next text begins.
 	clearBar func()
 }
 
-func newMarkSheet(g *grading, e exam, files []homework, class gradebook.Class, clearBar func()) *markSheet {
-	s := &markSheet{grading: g, exam: e, class: class, book: gradebook.New(e.columns()), reached: map[string]bool{}, clearBar: clearBar}
+func newMarkSheet(g *Grader, files []homework, class gradebook.Class, clearBar func()) *markSheet {
+	e := g.Exam
+	s := &markSheet{Grader: g, class: class, book: gradebook.New(e.columns()), reached: map[string]bool{}, clearBar: clearBar}
 	_, s.ofLesson = e.(lessonExam)
 	if s.ofLesson {
 		s.book = gradebook.NewForTasks(e.columns())
 	}
-	if g.due != nil {
+	if g.Due != nil {
 		s.hasOneRoot = len(slices.Compact(slices.Clone(class.Authors))) > 1 &&
 			!slices.ContainsFunc(files, func(f homework) bool { return f.root != files[0].root })
 		s.book.AddLateColumn()
 	}
-	wantsTable, hasNames := g.csv || g.xlsx != "", g.keys != "" || g.class != ""
+	wantsTable, hasNames := g.CSV || g.XLSX != "", g.Keys != "" || g.Class != ""
 	s.countsFiles = !s.ofLesson && !wantsTable && !hasNames
 	if s.countsFiles {
 		s.class = gradebook.Class{}
 	}
-	if g.class != "" {
+	if g.Class != "" {
 		s.book.SetStudents(class)
 	}
-	if g.ignoresReplaced {
-		s.noteOnce("the files that serve has replaced do not count, and can have more points; with --due, the best one before the deadline counts")
-	}
 	for _, f := range files {
-		s.width = min(max(s.width, ansi.StringWidth(printable(f.name()))), 40)
+		s.width = min(max(s.width, ansi.StringWidth(Printable(f.name()))), 40)
 	}
 	return s
 }
@@ -78,32 +77,34 @@ func (s *markSheet) add(f homework, m grade.Mark) error {
 		f.student = filepath.Clean(f.original())
 	}
 	at, isLate := s.timeOf(f)
-	if s.due != nil && !isLate {
+	if s.Due != nil && !isLate {
 		s.doubtTime(&f)
+	}
+	if f.isOrphan() {
+		f.addDoubt("its newest version is deleted, and it still counts; to withdraw its points, delete it too")
 	}
 	if f.doubt.Reason != "" {
 		s.noteOnce("check " + s.addDoubt(f))
 	}
 	if causes := m.Causes(); causes != "" { // the file's line has them, so they need no note
-		s.book.AddDoubt(f.student, printable(f.name())+": "+say.UTF8(firstLine(causes)))
+		s.book.AddDoubt(f.student, Printable(f.name())+": "+say.UTF8(firstLine(causes)))
 		f.addDoubt(causes)
 	}
 	if isLate {
 		return s.addLate(f, m, at)
 	}
 	s.reached[f.student] = s.reached[f.student] || m.Reached
-	again := s.book.Add(f.student, m.Index, s.exam.points(m))
+	again := s.book.Add(f.student, m.Index, s.Exam.points(m))
 	if m.SawSolution {
 		s.book.SawSolution(f.student, m.Index, taskName(m))
 	}
 	s.noteOtherLesson(f.header.Task.Lesson, m.Lesson)
 	switch {
-	case s.json:
-		s.clearBar()
-		return s.writeJSON(m.Result, timing{Time: at}, f)
-	case s.csv && again:
+	case s.JSON:
+		return s.addObject(func() error { return s.writeJSON(m.Result, timing{Time: at}, f) })
+	case s.CSV && again:
 		return s.printLine(f, fmt.Sprintf("%s; %s has another attempt, and the best one counts", describeMark(m), f.student))
-	case !s.csv, m.Error != "", m.Doubt != "", m.TaskChanged && !m.Reached:
+	case !s.CSV, m.Error != "", m.Doubt != "", m.TaskChanged && !m.Reached:
 		return s.printLine(f, describeMark(m))
 	}
 	return nil
@@ -114,31 +115,31 @@ func taskName(m grade.Mark) string { return fmt.Sprintf("%s %d", m.Lesson, m.Tas
 // timeOf returns when a file was handed in: the later of the times in its header and in its path. It notes a file that
 // has neither. Without a deadline, it returns zero.
 func (s *markSheet) timeOf(f homework) (at time.Time, isLate bool) {
-	if s.due == nil {
+	if s.Due == nil {
 		return at, false
 	}
-	if written, err := gradebook.ParseMoment(f.header.Time, s.due.Location()); err == nil {
-		at = written.In(s.due.Location())
+	if written, err := gradebook.ParseMoment(f.header.Time, s.Due.Location()); err == nil {
+		at = written.In(s.Due.Location())
 	}
-	if dir := filepath.Dir(f.original()); at.After(*s.due) && !hasReplacedFiles(dir) {
-		s.noteOnce(printable(f.in.nameOf(dir)) + " has late files, and no folder " + replacedDir + "; if serve has made one, copy it too, because it can have work from before the deadline")
+	if dir := filepath.Dir(f.original()); at.After(*s.Due) && !hasReplacedFiles(dir) {
+		s.noteOnce(Printable(f.in.nameOf(dir)) + " has late files, and no folder " + replacedDir + "; if serve has made one, copy it too, because it can have work from before the deadline")
 	}
-	uploaded, err := gradebook.UploadTime(f.name(), s.due.Location())
+	uploaded, err := gradebook.UploadTime(f.name(), s.Due.Location())
 	if err != nil {
-		s.noteOnce(printable(f.name()) + " has a time in its path that cannot be read; check yourself whether it is late")
+		s.noteOnce(Printable(f.name()) + " has a time in its path that cannot be read; check yourself whether it is late")
 	}
 	if uploaded.After(at) {
 		s.noteOnce("the times in the names have no zone, and are read in that of the deadline")
 		at = uploaded
 	}
 	switch {
-	case at.After(*s.due):
+	case journal.IsLate(at, s.Due):
 		return at, true
 	case gradebook.IsCalledLate(f.name()):
 		s.noteOnce("a name that the platform has marked as late refers to the platform's deadline; if yours is later, rename the file")
 		return time.Time{}, true
 	case at.IsZero():
-		s.noteOnce(printable(f.name()) + " has no time in its header, and counts")
+		s.noteOnce(Printable(f.name()) + " has no time in its header, and counts")
 	}
 	return at, false
 }
@@ -150,7 +151,7 @@ func (f *homework) addDoubt(reason string) {
 // doubtTime adds the signs that a file which counts is late to its doubt.
 func (s *markSheet) doubtTime(f *homework) {
 	for _, date := range f.unusedDates() {
-		if gradebook.IsPunctual(date, *s.due) || s.isOfDownload(*f, date) {
+		if gradebook.IsPunctual(date, *s.Due) || s.isOfDownload(*f, date) {
 			s.noteOnce("the date " + date + " in a path is not used")
 		} else {
 			f.addDoubt("it can be late, because the date " + date + " in its path is not used")
@@ -172,18 +173,28 @@ func (s *markSheet) addLate(f homework, m grade.Mark, at time.Time) error {
 	if m.Task > 0 {
 		work = taskName(m)
 	}
-	s.book.AddLate(f.student, say.UTF8(work), gradebook.Late{At: at, Points: m.Points, Of: m.Of})
-	if !s.json {
+	s.book.AddLate(f.student, m.Index, gradebook.Late{Work: say.UTF8(work), At: at, Points: m.Points, Of: m.Of})
+	if !s.JSON {
 		when := "marked by the platform"
 		if !at.IsZero() {
 			when = at.Format(time.DateTime)
 		}
 		return s.printLine(f, fmt.Sprintf("late (%s), does not count: %s", when, describeMark(m)))
 	}
-	late := timing{Time: at, Late: true, LatePoints: m.Points}
-	m.Reached, m.Points = false, 0
-	s.clearBar()
-	return s.writeJSON(m.Result, late, f)
+	return s.addObject(func() error {
+		late := timing{Time: at, Late: true, LatePoints: max(m.Points-s.book.Points(f.student, m.Index), 0)}
+		m.Reached, m.Points = false, 0
+		return s.writeJSON(m.Result, late, f)
+	})
+}
+
+// addObject prints an object of --json. With a deadline, it waits for finish.
+func (s *markSheet) addObject(write func() error) error {
+	if s.Due != nil {
+		s.objects = append(s.objects, write)
+		return nil
+	}
+	return write()
 }
 
 // noteOtherLesson notes once that files are graded for a lesson with another name than that in their header.
@@ -203,7 +214,7 @@ func (s *markSheet) noteOnce(note string) {
 func (s *markSheet) warn(warnings []string) {
 	s.clearBar()
 	for _, warning := range warnings {
-		fmt.Fprintln(os.Stderr, "warning: "+say.Printable(warning))
+		fmt.Fprintln(s.Stderr, "warning: "+say.Printable(warning))
 	}
 }
 
@@ -215,17 +226,17 @@ func (s *markSheet) skip(f homework) error {
 	}
 	f.doubt.Reason = "it counts for nobody: " + f.skipped
 	s.addDoubt(f)
-	if !s.json {
+	if !s.JSON {
 		return nil
 	}
-	result := s.exam.failed(f.path, errors.New(f.skipped)).Result
+	result := s.Exam.Failed(f.path, errors.New(f.skipped)).Result
 	result.File = f.name()
-	return s.writeJSON(result, timing{}, f)
+	return s.addObject(func() error { return s.writeJSON(result, timing{}, f) })
 }
 
 // addDoubt writes the doubt about a file into the rows that it concerns, and returns that text.
 func (s *markSheet) addDoubt(f homework) string {
-	text := printable(f.name()) + ": " + say.UTF8(f.doubt.Reason)
+	text := Printable(f.name()) + ": " + say.UTF8(f.doubt.Reason)
 	for _, student := range f.doubt.Students {
 		s.book.AddDoubt(student, text)
 	}
@@ -247,9 +258,9 @@ func (s *markSheet) describeStudent(student string) string {
 // printLine prints a text about a file. With --json and --csv, standard output has only the data.
 func (s *markSheet) printLine(f homework, text string) error {
 	s.clearBar()
-	to := os.Stdout
-	if s.json || s.csv {
-		to = os.Stderr
+	to := s.Stdout
+	if s.JSON || s.CSV {
+		to = s.Stderr
 	}
 	_, err := fmt.Fprintln(to, say.Printable(padded(f.name(), s.width)+"  "+text))
 	return err
@@ -257,20 +268,25 @@ func (s *markSheet) printLine(f homework, text string) error {
 
 // finish prints the table or the totals. It returns an error if a student lacks points.
 func (s *markSheet) finish() error {
-	s.addClass()
-	students, tasks := s.book.Students(), len(s.exam.columns())
-	if s.csv {
-		if err := s.book.WriteCSV(os.Stdout); err != nil {
+	for _, write := range s.objects {
+		if err := write(); err != nil {
 			return err
 		}
-	} else if s.ofLesson && !s.json {
-		fmt.Println()
+	}
+	s.addClass()
+	students, tasks := s.book.Students(), len(s.Exam.columns())
+	if s.CSV {
+		if err := s.book.WriteCSV(s.Stdout); err != nil {
+			return err
+		}
+	} else if s.ofLesson && !s.JSON {
+		fmt.Fprintln(s.Stdout)
 		for _, student := range students {
-			fmt.Printf("%d of %d  %s\n", s.book.Total(student), tasks, say.Printable(s.describeStudent(student)))
+			fmt.Fprintf(s.Stdout, "%d of %d  %s\n", s.book.Total(student), tasks, say.Printable(s.describeStudent(student)))
 		}
 	}
-	if s.xlsx != "" {
-		if err := s.book.WriteXLSX(s.xlsx); err != nil {
+	if s.XLSX != "" {
+		if err := s.book.WriteXLSX(s.XLSX); err != nil {
 			return err
 		}
 	}
@@ -298,7 +314,7 @@ func (s *markSheet) addClass() {
 	}
 	s.clearBar()
 	for _, note := range s.class.Notes {
-		fmt.Fprintln(os.Stderr, "note: "+say.Printable(note))
+		fmt.Fprintln(s.Stderr, "note: "+say.Printable(note))
 	}
 }
 
@@ -329,13 +345,13 @@ func describeMark(m grade.Mark) string {
 
 // padded returns a file's name with at least this width.
 func padded(file string, width int) string {
-	name := printable(file)
+	name := Printable(file)
 	return name + strings.Repeat(" ", max(width-ansi.StringWidth(name), 0))
 }
 
-// printable returns a file's name, quoted if it has control characters, which could change the terminal, or bytes that
+// Printable returns a file's name, quoted if it has control characters, which could change the terminal, or bytes that
 // are not UTF-8.
-func printable(name string) string {
+func Printable(name string) string {
 	if quoted := strconv.Quote(name); strings.ContainsAny(quoted, `\`) && filepath.Separator != '\\' {
 		return quoted
 	}
@@ -363,7 +379,8 @@ func (s *markSheet) writeJSON(r grade.Result, when timing, f homework) error {
 		object.File, object.FileBytes = say.UTF8(r.File), []byte(r.File)
 	}
 	object.Error = say.UTF8(r.Error)
-	enc := json.NewEncoder(os.Stdout)
+	s.clearBar()
+	enc := json.NewEncoder(s.Stdout)
 	enc.SetEscapeHTML(false)
 	if s.ofLesson && r.Student == "" { // programs read this field of each object
 		return enc.Encode(struct {

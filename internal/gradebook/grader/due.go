@@ -1,16 +1,12 @@
-package main
+package grader
 
 import (
-	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
-	"time"
 
 	"raftviz/cluster/grade"
-	"raftviz/cluster/say"
 	"raftviz/internal/gradebook"
-	"raftviz/ui/lang"
 )
 
 // This file reads the times and the replaced files that internal/class/handin writes. docs/grading.md describes both.
@@ -18,24 +14,6 @@ import (
 const replacedDir = "replaced"
 
 var replacedName = regexp.MustCompile(`^(.+\.raft)\.\d+\.bak$`)
-
-// readDue returns the moment in the value of --due, and prints it. paths are the arguments with the students' files.
-func readDue(in lang.Language, text string, paths []string) (*time.Time, error) {
-	if path, ok := firstMissing(paths); ok { // it can be a part of the deadline, which would then be another one
-		return nil, say.Errorf(`grade: %s does not exist; if it belongs to --due, write quotes: --due "2027-03-21 17:00"`, printable(path))
-	}
-	return parseDue(in, "grade", text)
-}
-
-// parseDue returns the moment in the value of a subcommand's --due, and prints it.
-func parseDue(in lang.Language, subcommand, text string) (*time.Time, error) {
-	due, err := gradebook.ParseMoment(text, time.Local)
-	if err != nil {
-		return nil, say.Errorf(`%s: --due %q: %w; write for example "2027-03-21 17:00" or "2027-03-21 17:00 +08:00"`, subcommand, text, err)
-	}
-	fmt.Fprintln(os.Stderr, in.F("due: %s", gradebook.FormatMoment(due, time.Local)))
-	return &due, nil
-}
 
 // unusedDates returns the dates in the file's path, from the given folder on.
 func (f homework) unusedDates() []string {
@@ -55,6 +33,12 @@ func (f homework) original() string {
 	return filepath.Join(filepath.Dir(dir), m[1])
 }
 
+// isOrphan reports whether the file is a replaced one whose newest version is deleted.
+func (f homework) isOrphan() bool {
+	_, err := os.Lstat(f.original())
+	return f.isReplaced() && err != nil
+}
+
 func (f homework) isReplaced() bool { return f.original() != f.path }
 
 // authorship returns what decides the student of a file. A replaced file stands in the place of the file that has replaced
@@ -71,20 +55,6 @@ func (f homework) authorship() gradebook.File {
 		known.Student = newest.Student
 	}
 	return known
-}
-
-// withoutReplaced drops the replaced files in folders, and skips those that the teacher has named.
-func withoutReplaced(files []homework) (current []homework) {
-	for _, f := range files {
-		switch {
-		case !f.isReplaced():
-			current = append(current, f)
-		case f.skipped == "":
-			f.skipped = "serve has replaced it, so it counts only with --due"
-			current = append(current, f)
-		}
-	}
-	return current
 }
 
 // withReplaced returns the files, and once each file that one of them has replaced.

@@ -1,4 +1,4 @@
-package main
+package grader
 
 import (
 	"archive/zip"
@@ -14,6 +14,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/internal/gradebook"
 	"raftviz/internal/gradebook/office"
+	"raftviz/internal/open/load"
 )
 
 // textRows returns the XML of rows whose cells are separated by commas.
@@ -141,7 +142,7 @@ func TestAZipEntryHasItsUnicodePath(t *testing.T) {
 		archive := zip.NewWriter(&data)
 		_, _ = archive.CreateHeader(&zip.FileHeader{Name: c.name, NonUTF8: true, Extra: c.extra}) // a buffer has no errors
 		_ = archive.Close()
-		found := collector{ctx: t.Context(), encoding: inEncoding("cp850")}
+		found := collector{unpackZip: load.Unpack, newBar: newSilentBar, ctx: t.Context(), encoding: inEncoding("cp850")}
 		err := found.collect([]string{savedAs(t, "class.zip", data.String())})
 		found.close()
 		if err != nil || len(found.files) != 1 || filepath.Base(found.files[0].name()) != c.want {

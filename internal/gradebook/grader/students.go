@@ -1,17 +1,13 @@
-package main
+package grader
 
 import (
-	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 	"slices"
 
 	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
-	"raftviz/internal/class"
-	"raftviz/internal/class/sshserver"
 	"raftviz/internal/gradebook"
 	"raftviz/internal/gradebook/office"
 )
@@ -31,56 +27,21 @@ type teachersNames struct {
 	encoding office.Encoding
 }
 
-// classListIn returns the only value of --class, "" for none. With a list, a mistyped path would look like students without
-// a file, so paths must exist.
-func classListIn(values, paths []string) (string, error) {
-	switch {
-	case len(values) == 0:
-		return "", nil
-	case len(values) > 1:
-		return "", say.Errorf("grade: --class is given %d times; put all students into one list", len(values))
-	case values[0] == "":
-		return "", say.Errorf("grade: --class is empty; give the file with the students' names")
-	}
-	if path, ok := firstMissing(paths); ok {
-		return "", say.Errorf("grade: %s does not exist", printable(path))
-	}
-	return values[0], nil
-}
-
-func firstMissing(paths []string) (path string, ok bool) {
-	for _, path := range paths {
-		if _, err := os.Lstat(path); errors.Is(err, fs.ErrNotExist) {
-			return path, true
-		}
-	}
-	return "", false
-}
-
-// readNames reads the class list and the file of keys. Each path can be "".
-func readNames(listPath, keysPath string, columns gradebook.Columns, e office.Encoding) (names teachersNames, err error) {
-	if listPath != "" {
-		list, err := readList(listPath, columns, e)
+// readNames reads the class list and the file of keys.
+func (g *Grader) readNames(columns gradebook.Columns, e office.Encoding) (names teachersNames, err error) {
+	if g.Class != "" {
+		list, err := readList(g.Class, columns, e)
 		if err != nil {
 			return names, err
 		}
 		names.people, names.reading = list.People, list.Notes
 	}
-	if names.keys, err = readKeys(keysPath); err != nil {
-		if _, listErr := readList(keysPath, nil, e); listErr == nil {
+	if names.keys, err = g.ReadKeys(g.Keys); err != nil {
+		if _, listErr := readList(g.Keys, nil, e); listErr == nil {
 			err = say.Errorf("%w; give a list of names with --class", err)
 		}
 	}
 	return names, err
-}
-
-// readKeys returns the lines of the teacher's file of keys, nil if path is "".
-func readKeys(path string) ([]gradebook.Key, error) {
-	if path == "" {
-		return nil, nil
-	}
-	keys, err := sshserver.ReadKeys(path)
-	return say.Each(keys, func(k class.GuestKey) gradebook.Key { return gradebook.Key{Fingerprint: k.Fingerprint, Name: k.Name()} }), err
 }
 
 // The content of a list decides its format, because platforms also call text ".xls".

@@ -1,4 +1,4 @@
-package main
+package grader
 
 import (
 	"context"
@@ -10,13 +10,13 @@ import (
 
 	"github.com/schollz/progressbar/v3"
 
-	"raftviz/cluster/command"
 	"raftviz/cluster/disk"
 	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/internal/gradebook"
 	"raftviz/internal/gradebook/office"
+	"raftviz/walkthrough"
 )
 
 // homework is a file that a teacher has given to raftviz grade.
@@ -29,8 +29,6 @@ type homework struct {
 	skipped string
 	// damage says why a ZIP cannot be unpacked. It is nil for other files.
 	damage error
-	// answers is the text of a file of answers.
-	answers string
 	// root is the name of the given folder, or of the folder of a given file.
 	root string
 	// The other fields are set by nameStudents. person is zero without a class list.
@@ -50,13 +48,16 @@ type collector struct {
 	// goal is the path of the lesson or the goal.
 	goal string
 	// encoding is that of the names in ZIPs.
-	encoding office.Encoding
+	encoding  office.Encoding
+	unpackZip Unpack
+	newBar    NewBar
 	// temp is the folder for unpacked files, "" before the first ZIP.
 	temp  string
 	bar   *progressbar.ProgressBar
 	files []homework
-	// answers has the files of answers, which are not among files.
-	answers []homework
+	// answers has the journals and the exports, which are not among files. repeated counts those that were given again.
+	answers  []answersFile
+	repeated int
 	// notes say what was renamed in the ZIPs.
 	notes []*say.Text
 }
@@ -79,25 +80,54 @@ func (c *collector) collect(paths []string) error {
 	return nil
 }
 
-func (c *collector) count() int { return len(c.files) + len(c.answers) }
+func (c *collector) count() int { return len(c.files) + len(c.answers) + c.repeated }
 
 func (c *collector) addGiven(path string) error {
 	info, err := os.Lstat(path)
 	switch {
 	case err == nil && info.IsDir():
-		return c.addFolder(homework{path: path, root: path})
+		return c.addFolder(homework{path: path, root: path}, path)
 	case err == nil && info.Mode().IsRegular() && gradebook.IsZip(path):
 		return c.addZip(homework{path: path, root: filepath.Clean(path)})
-	case c.addIfAnswers(homework{path: path, root: filepath.Dir(path)}):
+	case c.addIfAnswers(homework{path: path, root: filepath.Dir(path)}, named):
 		return nil
+	case isSameFile(path, c.goal) && isLesson(path):
+		c.files = append(c.files, homework{path: path, root: filepath.Dir(path), skipped: "it is the goal"})
+		return nil
+	case isLesson(path):
+		return say.Errorf("%s is a lesson, and only the first argument can be one; put all lessons into one folder", Printable(path))
 	}
 	c.files = append(c.files, homework{path: path, root: filepath.Dir(path)}) // if it cannot be read, its line says so
 	return nil
 }
 
-func (c *collector) addFolder(folder homework) error {
+// isLesson reports whether a file is a lesson. It reads no pipe.
+func isLesson(path string) bool {
+	if isScript(path) || beginningOf(path) == "" || !isLessonFile(path) {
+		return false
+	}
+	_, err := walkthrough.Open(path, nil)
+	return err == nil
+}
+
+func isSameFile(a, b string) bool {
+	infoOfA, _ := os.Stat(a)
+	infoOfB, _ := os.Stat(b)
+	return os.SameFile(infoOfA, infoOfB)
+}
+
+func isScript(name string) bool {
+	return strings.HasSuffix(strings.TrimSuffix(strings.ToLower(name), ".txt"), ".raft")
+}
+
+// addFolder adds all files below a folder. top is the folder whose files only the teacher can have put there, "" for none.
+func (c *collector) addFolder(folder homework, top string) error {
 	return filepath.WalkDir(folder.path, func(path string, entry fs.DirEntry, err error) error {
 		file := homework{path: path, in: folder.in, root: folder.root}
+		from := inSubfolder
+		if top != "" && filepath.Dir(path) == filepath.Clean(top) {
+			from = atTop
+		}
 		switch {
 		case path == folder.path, disk.IsMachineError(err):
 			return err
@@ -105,7 +135,7 @@ func (c *collector) addFolder(folder homework) error {
 			c.files = append(c.files, file) // its line says that it cannot be read
 		case entry.Type().IsRegular() && gradebook.IsZip(path) && !isMacMetadata(entry.Name()):
 			return c.addZip(file)
-		case entry.Type().IsRegular() && c.addIfAnswers(file):
+		case entry.Type().IsRegular() && !isMacMetadata(entry.Name()) && c.addIfAnswers(file, from):
 		case !entry.IsDir():
 			file.skipped = whySkipped(c.goal, path, entry)
 			c.files = append(c.files, file)
@@ -144,7 +174,7 @@ func whySkipped(goal, file string, entry fs.DirEntry) string {
 		return "it has metadata of macOS"
 	case strings.HasSuffix(name, "~"), strings.HasSuffix(name, ".bak"):
 		return "it is an editor's backup"
-	case strings.HasSuffix(strings.TrimSuffix(name, ".txt"), ".raft"):
+	case isScript(name):
 		return ""
 	case slices.Contains([]string{".tar", ".gz", ".tgz", ".xz", ".bz2", ".7z", ".rar"}, filepath.Ext(name)):
 		return "it is an archive, but no ZIP; unpack it"
@@ -158,9 +188,10 @@ func whySkipped(goal, file string, entry fs.DirEntry) string {
 	const maxTitleLines = 3
 	title := 0
 	for line := range strings.Lines(text) {
-		if word := grade.FirstWord(line); title <= maxTitleLines && command.Find(word) != nil {
+		if title <= maxTitleLines && grade.BeginsWithCommand(line) {
 			return ""
-		} else if word != "" && word[0] != '#' {
+		}
+		if word := grade.FirstWord(line); word != "" && word[0] != '#' {
 			title++
 		}
 	}

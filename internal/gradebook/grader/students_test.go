@@ -1,4 +1,4 @@
-package main
+package grader
 
 import (
 	"archive/zip"
@@ -17,6 +17,8 @@ import (
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 	"raftviz/internal/gradebook/office"
+	"raftviz/internal/gradebook/ziptest"
+	"raftviz/internal/open/load"
 )
 
 func savedAs(t *testing.T, name, content string) string {
@@ -62,7 +64,7 @@ func xlsxOf(t *testing.T, sheets, format string, rows ...string) string {
 		parts[fmt.Sprintf("xl/%d.xml", i)] = []byte(`<worksheet` + main + `><sheetData>` + rows + `</sheetData></worksheet>`)
 	}
 	parts["xl/_rels/workbook.xml.rels"] = fmt.Appendf(nil, relations, targets)
-	return string(zipOf(t, parts))
+	return string(ziptest.Zip(parts))
 }
 
 // workbook returns an XLSX whose first visible sheet has these rows.
@@ -94,7 +96,7 @@ func TestASpreadsheetThatCannotBeReadIsRefused(t *testing.T) {
 	refusals := map[string]string{
 		oldExcelMagic: "Excel 97",
 		zipMagic:      "not a valid zip",
-		string(zipOf(t, map[string][]byte{"content.xml": nil})):              "has no sheet",
+		string(ziptest.Zip(map[string][]byte{"content.xml": nil})):           "has no sheet",
 		"Name\n\xc8\xe2\xe0\xed \xcf\xe5\xf2\xf0\xee\xe2\n":                  `list: the text is not UTF-8; save the list as "CSV UTF-8", or name its encoding, as in --encoding`,
 		workbook(t, textRows("Name", "Anna Li")+"</a>"+textRows("Bob Wu")):   "syntax error",
 		workbook(t, strings.Repeat(`<row><c t="s"><v>3</v></c></row>`, 257)): "16 MiB",
@@ -134,7 +136,7 @@ func TestAZipLosesNoEntry(t *testing.T) {
 			_, _ = archive.CreateHeader(&zip.FileHeader{Name: name, NonUTF8: true}) // a buffer has no errors
 		}
 		_ = archive.Close()
-		path, found := savedAs(t, "class.zip", data.String()), collector{ctx: t.Context(), encoding: inEncoding(c.encoding)}
+		path, found := savedAs(t, "class.zip", data.String()), collector{unpackZip: load.Unpack, newBar: newSilentBar, ctx: t.Context(), encoding: inEncoding(c.encoding)}
 		err := found.collect([]string{path})
 		found.close()
 		names := say.Each(found.files, func(f homework) string {
@@ -149,9 +151,9 @@ func TestAZipLosesNoEntry(t *testing.T) {
 
 func TestNamesInAnUnnamedEncodingEndTheGrading(t *testing.T) {
 	t.Parallel()
-	ofStudent := zipOf(t, map[string][]byte{"M\x81ller.raft": nil})
-	for want, data := range map[string][]byte{"class.zip": ofStudent, "ada.zip": zipOf(t, map[string][]byte{"ada.zip": ofStudent})} {
-		found := collector{ctx: t.Context()}
+	ofStudent := ziptest.Zip(map[string][]byte{"M\x81ller.raft": nil})
+	for want, data := range map[string][]byte{"class.zip": ofStudent, "ada.zip": ziptest.Zip(map[string][]byte{"ada.zip": ofStudent})} {
+		found := collector{unpackZip: load.Unpack, newBar: newSilentBar, ctx: t.Context()}
 		err := found.collect([]string{savedAs(t, "class.zip", string(data))})
 		found.close()
 		if want += ": the names in it are not UTF-8; unpack it first, or name their encoding, as in --encoding"; !strings.Contains(fmt.Sprint(err), want) {

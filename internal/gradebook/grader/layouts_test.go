@@ -1,12 +1,10 @@
-package main
+package grader
 
 import (
-	"archive/zip"
 	"bytes"
 	"encoding/json"
 	"flag"
 	"fmt"
-	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -16,6 +14,8 @@ import (
 
 	"raftviz/cluster/labtest"
 	"raftviz/internal/gradebook"
+	"raftviz/internal/gradebook/ziptest"
+	"raftviz/internal/open/load"
 )
 
 var gradeWith = flag.String("grade-with", "", "print whether this build of raftviz reads each layout of homework right")
@@ -84,7 +84,7 @@ func (l layout) write(t *testing.T, dir string) (truth map[string]int, given []s
 			contents[path] = fmt.Appendf(nil, "# task: %d\n", task+1)
 		}
 	}
-	for path, content := range packZips(t, contents) {
+	for path, content := range ziptest.PackFolders(contents) {
 		path = filepath.Join(dir, path)
 		if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 			t.Fatal(err)
@@ -94,44 +94,6 @@ func (l layout) write(t *testing.T, dir string) (truth map[string]int, given []s
 		}
 	}
 	return truth, slices.Compact(slices.Sorted(slices.Values(given)))
-}
-
-// packZips replaces the files below each "NAME.zip/" by that ZIP.
-func packZips(t *testing.T, contents map[string][]byte) map[string][]byte {
-	packed, inside := map[string][]byte{}, map[string]map[string][]byte{}
-	for path, content := range contents {
-		name, inner, isInZip := strings.Cut(path, ".zip/")
-		if !isInZip {
-			packed[path] = content
-			continue
-		}
-		if inside[name] == nil {
-			inside[name] = map[string][]byte{}
-		}
-		inside[name][inner] = content
-	}
-	for name, files := range inside {
-		packed[name+".zip"] = zipOf(t, packZips(t, files))
-	}
-	return packed
-}
-
-func zipOf(t *testing.T, contents map[string][]byte) []byte {
-	var data bytes.Buffer
-	archive := zip.NewWriter(&data)
-	for _, name := range slices.Sorted(maps.Keys(contents)) {
-		w, err := archive.Create(name)
-		if err == nil {
-			_, err = w.Write(contents[name])
-		}
-		if err != nil {
-			t.Fatal(err)
-		}
-	}
-	if err := archive.Close(); err != nil {
-		t.Fatal(err)
-	}
-	return data.Bytes()
 }
 
 // verdict is "right" if each student has one row, which has all their files and no others.
@@ -148,7 +110,7 @@ func verdict(truth map[string]int, rows map[string]string) string {
 
 // rowsOf returns the row of each file, and the notes.
 func rowsOf(t *testing.T, given []string, names teachersNames) (rows map[string]string, notes []string) {
-	found := collector{ctx: t.Context()}
+	found := collector{unpackZip: load.Unpack, newBar: newSilentBar, ctx: t.Context()}
 	defer found.close()
 	if err := found.collect(given); err != nil {
 		t.Fatal(err)

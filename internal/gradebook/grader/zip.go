@@ -1,18 +1,19 @@
-package main
+package grader
 
 import (
 	"archive/zip"
 	"cmp"
 	"errors"
+	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"raftviz/cluster/disk"
 	"raftviz/cluster/say"
 	"raftviz/cluster/userfile"
 	"raftviz/internal/gradebook/office"
-	"raftviz/internal/open/load"
 )
 
 // These are the limits of docs/limits.md. The size of a ZIP includes that of the ZIPs in it.
@@ -49,6 +50,20 @@ func (a *archive) nameOf(text string) string {
 	return strings.ReplaceAll(text, a.folder, a.name)
 }
 
+// findTop returns the folder at the top of a given ZIP, which can be the only one in it. It returns "" for a ZIP in a folder
+// or in another ZIP, which a student can have packed.
+func (a *archive) findTop() string {
+	if !a.isGiven {
+		return ""
+	}
+	entries, _ := os.ReadDir(a.folder) // addFolder reports an error
+	entries = slices.DeleteFunc(entries, func(e fs.DirEntry) bool { return e.Name() == macFolder })
+	if len(entries) == 1 && entries[0].IsDir() {
+		return filepath.Join(a.folder, entries[0].Name())
+	}
+	return a.folder
+}
+
 func (a *archive) depth() int {
 	if a == nil {
 		return 0
@@ -64,7 +79,7 @@ func (a *archive) admit(size int64) error {
 		case !zip.isGiven && exceeds(maxZipBytes):
 			return say.Errorf("it unpacks to more than %d MiB", maxZipBytes>>20)
 		case exceeds(maxGivenZipBytes) && zip != a:
-			return say.Errorf("%s: %w", printable(zip.name), errClassTooLarge)
+			return say.Errorf("%s: %w", Printable(zip.name), errClassTooLarge)
 		case exceeds(maxGivenZipBytes):
 			return say.Errorf("it unpacks to more than %d GiB", maxGivenZipBytes>>30)
 		}
@@ -84,7 +99,7 @@ func (c *collector) addZip(zip homework) error {
 		return cmp.Or(c.ctx.Err(), err)
 	}
 	if a.folder == "" || disk.IsMachineError(err) {
-		return say.Errorf("%s cannot be unpacked: %w; set TMPDIR to a folder with enough space", printable(a.name), userfile.Cause(err))
+		return say.Errorf("%s cannot be unpacked: %w; set TMPDIR to a folder with enough space", Printable(a.name), userfile.Cause(err))
 	}
 	if err != nil {
 		zip.damage = say.Errorf("the ZIP cannot be unpacked: %s", a.nameOf(err.Error()))
@@ -95,7 +110,7 @@ func (c *collector) addZip(zip homework) error {
 		return os.RemoveAll(a.folder)
 	}
 	before := c.count()
-	if err := c.addFolder(homework{path: a.folder, in: a, root: zip.root}); err != nil || c.count() > before {
+	if err := c.addFolder(homework{path: a.folder, in: a, root: zip.root}, a.findTop()); err != nil || c.count() > before {
 		return err
 	}
 	zip.skipped = "it has no file"
@@ -109,7 +124,7 @@ func (c *collector) unpack(path string, a *archive) (err error) {
 		if c.temp, err = os.MkdirTemp("", "raftviz-zips-"); err != nil {
 			return err
 		}
-		c.bar = newBar(-1, inBytes, "unpack")
+		c.bar = c.newBar(-1, "bytes", "unpack")
 	}
 	if a.folder, err = os.MkdirTemp(c.temp, ""); err != nil {
 		return err
@@ -117,16 +132,16 @@ func (c *collector) unpack(path string, a *archive) (err error) {
 	if a.depth() > maxZipDepth {
 		return say.Errorf("it is packed more than %d times", maxZipDepth)
 	}
-	return load.Unpack(path, a.folder, func(size int64) error {
+	return c.unpackZip(path, a.folder, func(size int64) error {
 		_ = c.bar.Add64(size)
 		return cmp.Or(c.ctx.Err(), a.admit(size))
 	}, func(entries []*zip.File) error {
 		notes, err := office.FixNames(entries, c.encoding)
 		if err != nil {
-			return say.Errorf("%s: the names in it are %w; %w", printable(a.name), err, errEncoding)
+			return say.Errorf("%s: the names in it are %w; %w", Printable(a.name), err, errEncoding)
 		}
 		for _, note := range notes {
-			c.notes = append(c.notes, say.New("%s: %s", printable(a.name), note))
+			c.notes = append(c.notes, say.New("%s: %s", Printable(a.name), note))
 		}
 		return nil
 	})
