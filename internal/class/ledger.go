@@ -1,12 +1,14 @@
 package class
 
 import (
+	"cmp"
 	"crypto/rand"
 	"maps"
 	"slices"
 	"sync"
 	"time"
 
+	"raftviz/internal/class/handin"
 	"raftviz/ui/lessons/journal"
 	"raftviz/ui/lessons/lessonstate"
 )
@@ -168,6 +170,14 @@ func (l *ledger) listVoted() (voted []asked) {
 		}
 	}
 	return voted
+}
+
+// withName gives a saved student their name from the journal, which can be newer than the file of their place.
+func (l *ledger) withName(saved handin.Saved, place int) handin.Saved {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	saved.Name = cmp.Or(l.class.NameOf(place), saved.Name)
+	return saved
 }
 
 // choicesOn returns the votes on a question, by place.

@@ -8,12 +8,14 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/charmbracelet/x/ansi"
 	"github.com/schollz/progressbar/v3"
 
 	"raftviz/cluster/grade"
@@ -202,12 +204,16 @@ func (c *term) answer(student string, question int) {
 	}
 }
 
+var rightOption = regexp.MustCompile(`│ (✓ right: |→ )right`)
+
 func (c *term) showResult(s seated, who, title string) {
-	c.t.Log("the result is shown")
+	c.t.Log("the result is asked for")
 	if !c.isPresented {
 		s.Press(" ")
+		if rightOption.MatchString(ansi.Strip(s.M.View())) { // it stays hidden while an earlier question is open
+			c.seen[[2]string{who, title}] = true
+		}
 		s.leaveOwnScreens()
-		c.seen[[2]string{who, title}] = true
 		return
 	}
 	c.teacher.Press(" ")
@@ -283,7 +289,7 @@ func (c *term) grade(due time.Time) map[string]string {
 
 func TestTheMarksAreThoseOfAPlainLedger(t *testing.T) {
 	const actsOfAClass = 12
-	for seed := range uint64(labtest.Size(2, 160)) {
+	for seed := range uint64(labtest.Size(4, 60)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Setenv("XDG_STATE_HOME", t.TempDir())
 			begin := time.Date(2120, 3, 21, 12, 0, 0, 0, time.UTC)

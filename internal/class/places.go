@@ -52,7 +52,7 @@ func (h *Hall) listPlaces(found []foundPlace) {
 		}
 		h.places[f.file] = p
 		if key, isKnown := keys[f.file]; isKnown || !p.hasKey {
-			absent = append(absent, handin.Absent{Saved: f.student, Number: f.number, Key: key.Fingerprint, NameOfKey: key.Name})
+			absent = append(absent, handin.Absent{Saved: h.votes.withName(f.student, f.number), Number: f.number, Key: key.Fingerprint, NameOfKey: key.Name})
 			listed, h.hasKeys = append(listed, p), h.hasKeys || isKnown
 		}
 	}

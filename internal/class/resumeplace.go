@@ -48,7 +48,7 @@ func (s *Seat) resumePlace() {
 // load adds the content of a file to what the guest has. Their own answers count as the newer ones. They must have no closed
 // screens.
 func (g *guest) load(p placeFile, from classfile.File) {
-	g.student.Resume(p.Student)
+	g.student.Resume(g.hall.votes.withName(p.Student, p.Number))
 	reader := lessons.Guest{Lessons: g.hall.lessons, Progress: g.progress, GetsNoSolutions: g.Rights().GetsNoSolutions}
 	for key, reached := range p.Progress {
 		reader.LoadProgress(key, walkthrough.Reached(reached), p.Outlines[key])

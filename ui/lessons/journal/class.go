@@ -112,6 +112,7 @@ func (c *Class) add(e Event) {
 		c.ensurePoll(e.step()).show(place, e)
 	case Named:
 		if place == e.Place {
+			e.Name = cmp.Or(e.Name, c.NameOf(place))
 			c.names[place] = e
 		}
 	case Merged:
@@ -125,6 +126,9 @@ func (c *Class) add(e Event) {
 		c.noted[noteOf(e)] = true
 	}
 }
+
+// NameOf returns the last name of a place, "" for none.
+func (c *Class) NameOf(place int) string { return c.names[place].Name }
 
 // IsNews reports whether an event says something that the class does not know. A server records no other one.
 func (c *Class) IsNews(e Event) bool {
@@ -142,7 +146,7 @@ func (c *Class) IsNews(e Event) bool {
 		return !c.IsShown(e.step(), e.Place)
 	case Named:
 		known, exists := c.names[e.Place]
-		isChanged := !exists || known.Name != e.Name || known.Key != e.Key
+		isChanged := !exists || known.Name != cmp.Or(e.Name, known.Name) || known.Key != e.Key
 		return isChanged && c.owner(e.Place) == e.Place
 	case Merged:
 		return c.owner(e.From) != c.owner(e.Place)
