@@ -8,7 +8,7 @@
 //   - lines.go adds the calls that record each line. sites.go describes a line, and scopes.go its names.
 //   - parameters.go looks for the parameters with which a put waits, and a read is linearizable.
 //   - hooks.go adds the package agent and the files of _hooks to raft, wal and rafthttp.
-//   - loopback.go keeps the program's listeners on this machine.
+//   - loopback.go keeps the program's listeners on this machine, and adds the hook to package net.
 //   - overlay.go writes the overlay, also for modules in Go's module cache.
 //   - raftexample.go downloads etcd's raftexample, and builds a copy of it.
 package build

@@ -78,7 +78,7 @@ func TestAHookRenamesOnlyTheFunctionsThatItReplaces(t *testing.T) {
 		"*WAL.Close": "package raft has no *WAL.Close",
 	} {
 		b := &builder{overlay: overlay{}}
-		err := b.renameOriginals(hook{goPackage: p, replaced: []string{replaced}})
+		err := b.overlay.renameOriginals(hook{goPackage: p, replaced: []string{replaced}})
 		if got := fmt.Sprint(b.overlay[p.Dir+"/a.go"], err); !strings.Contains(got, want) {
 			t.Errorf("%s: got %q, want %q", replaced, got, want)
 		}

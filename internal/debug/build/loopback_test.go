@@ -75,3 +75,9 @@ func TestAnUnknownPackageNetIsRefused(t *testing.T) {
 		t.Error("the program would be built with its own addresses")
 	}
 }
+
+func TestAPackageNetWithOtherSocketsIsRefused(t *testing.T) {
+	if err := (overlay{}).watchSockets(t.TempDir()); err == nil {
+		t.Error("the program would be built without the hook")
+	}
+}

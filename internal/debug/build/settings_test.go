@@ -42,6 +42,14 @@ func TestAnOldGoIsRefusedInOneLine(t *testing.T) {
 			t.Fatal(err)
 		}
 		writeFile(t, root+"/src/net/ipsock_posix.go", "package net\nfunc internetSocket() {}\n")
+		for file, functions := range map[string]string{
+			"fd_posix.go":      "func (*netFD) Read(); func (*netFD) Write(); func (*netFD) closeWrite(); func (*netFD) Close()",
+			"fd_unix.go":       "func (*netFD) accept()",
+			"tcpsock_posix.go": "func (*TCPConn) readFrom()",
+			"writev_unix.go":   "func (*netFD) writeBuffers()",
+		} {
+			writeFile(t, root+"/src/net/"+file, "package net\n"+strings.ReplaceAll(functions, "()", "() {}"))
+		}
 		t.Setenv("PATH", root)
 		got := ""
 		if err := (&builder{ctx: t.Context(), dir: root, work: t.TempDir()}).readSettings(); err != nil {

@@ -4,6 +4,7 @@ package raft
 
 import (
 	"context"
+	"net"
 
 	pb "go.etcd.io/raft/v3/raftpb"
 
@@ -11,7 +12,10 @@ import (
 	"raftviz/internal/debug/build/agent"
 )
 
-func init() { agent.Connect() }
+func init() {
+	net.RaftvizAccept = agent.BeginAccept
+	agent.Connect()
+}
 
 type (
 	raftvizEntry     = ptr[pb.Entry]

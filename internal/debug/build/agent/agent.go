@@ -82,7 +82,7 @@ func do(c wire.Command) {
 		}
 		holdsNaps.Store(true)
 	case wire.Take:
-		spawn(func() { node().Do(c) })
+		go func() { node().Do(c) }() // the program's code can block
 		awaitPause(patience)
 	case wire.Resume:
 		resume <- struct{}{}
@@ -122,7 +122,7 @@ func begin(c wire.Command) {
 		giveToTransport(c)
 		time.Sleep(exitPatience)
 	default:
-		spawn(func() { giveToTransport(c) })
+		go giveToTransport(c) // the program's code can block
 	}
 }
 

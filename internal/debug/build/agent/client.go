@@ -19,7 +19,7 @@ import (
 
 // The client runs in the program's process, so that awaitRest sees both ends of a request.
 var (
-	client     http.Transport // it uses no proxy, and follows no redirect
+	client     = http.Transport{DialContext: dial} // it uses no proxy, and follows no redirect
 	clientPort int
 	unanswered atomic.Int64
 )
@@ -47,7 +47,7 @@ func roundTrip(r *wire.Request) (status int, body []byte, err error) {
 	if err != nil {
 		return 0, nil, err
 	}
-	// Without a body, the server has a goroutine that ends with the handler. Otherwise that of the connection must: see isQuiet.
+	// The server can leave a body unread. Before Transport keeps such a connection, it delays the answer by the real clock.
 	request.Close = r.Body != ""
 	if r.ContentType != "" {
 		request.Header.Set("Content-Type", r.ContentType)

@@ -6,67 +6,36 @@ import (
 	"runtime"
 	"runtime/debug"
 	"runtime/metrics"
-	"sync/atomic"
 )
 
 // The stacks of all goroutines take half the time of a step. The scheduler's counters show the usual case
 // without them: nothing else runs. They count a goroutine that waits for the garbage collector as waiting, so the collector
 // runs between two commands.
 
-// goroutines has the scheduler's counters.
-type goroutines struct {
-	running, runnable, outsideGo uint64
-	// ended counts those that have ended, without the ones of spawn.
-	ended uint64
-}
-
 var (
 	counters = []metrics.Sample{
 		{Name: "/sched/goroutines/running:goroutines"},
 		{Name: "/sched/goroutines/runnable:goroutines"},
 		{Name: "/sched/goroutines/not-in-go:goroutines"},
-		{Name: "/sched/goroutines-created:goroutines"},
-		{Name: "/sched/goroutines:goroutines"},
 	}
-	// atRest has the counters of the last time that the stacks have shown a program at rest. A program that waits for signals
-	// has one goroutine outside of Go.
-	atRest goroutines
-	// hasNewRequest is set until the stacks have shown that the last request has arrived.
+	// outsideGoAtRest counts the goroutines outside of Go when the stacks have last shown a program at rest. A program that
+	// waits for signals has one.
+	outsideGoAtRest uint64
+	// hasNewRequest is set until the stacks have shown that the last request has reached its handler.
 	hasNewRequest bool
-	spawnedEnded  atomic.Uint64
 )
 
-// spawn runs a part of a command in a goroutine, because the program's code can block.
-func spawn(do func()) {
-	go func() {
-		defer spawnedEnded.Add(1)
-		do()
-	}()
-}
-
-func countGoroutines() goroutines {
-	metrics.Read(counters)
-	value := func(i int) uint64 { return counters[i].Value.Uint64() }
-	return goroutines{running: value(0), runnable: value(1), outsideGo: value(2), ended: value(3) - value(4) - spawnedEnded.Load()}
-}
-
-// noteRest notes that the stacks have shown a program at rest. before are the counters from before that look.
-func noteRest(before goroutines, a activity) {
-	atRest, hasNewRequest = goroutines{running: 1, outsideGo: a.awaitingSignals, ended: before.ended}, false
-}
-
 // isQuiet reports whether the program is at rest. It can also be at rest if isQuiet returns false.
-//
-// An answer that is on its way to the client makes no goroutine runnable. But a goroutine of net/http ends with its handler.
 func isQuiet() bool {
 	const maxYields = 3
 	for range maxYields {
 		runtime.Gosched()
-		now := countGoroutines()
-		othersWait := now.running == 1 && now.runnable == 0 && now.outsideGo == atRest.outsideGo
-		if othersWait {
-			handlersGoOn := now.ended == atRest.ended && !hasNewRequest && !hasOtherServer
-			return unanswered.Load() == 0 || handlersGoOn
+		before := currentTraffic()
+		metrics.Read(counters)
+		running, runnable, outsideGo := counters[0].Value.Uint64(), counters[1].Value.Uint64(), counters[2].Value.Uint64()
+		if running == 1 && runnable == 0 && outsideGo == outsideGoAtRest {
+			mayLackHandler := hasNewRequest && unanswered.Load() > 0
+			return !mayLackHandler && !before.isInTransit && currentTraffic() == before
 		}
 	}
 	return false

@@ -58,23 +58,16 @@ func TestTheCountersShowNoRestWhileTheStacksShowWork(t *testing.T) {
 	}
 }
 
-func TestAnOpenRequestNeedsTheStacksAfterAGoroutineHasEnded(t *testing.T) {
+func TestOnlyANewRequestNeedsTheStacks(t *testing.T) {
 	alone(t)
-	handlerEnds := make(chan struct{})
-	go func() { <-handlerEnds }()
-	runtime.Gosched()
-	noteRest(countGoroutines(), survey())
 	unanswered.Add(1)
 	defer unanswered.Add(-1)
-	if spawn(func() {}); !isQuiet() {
-		t.Error("the agent's own goroutine counts as a handler")
+	if !isQuiet() {
+		t.Error("a request that waits in its handler needs the stacks")
 	}
-	if hasNewRequest = true; isQuiet() {
+	hasNewRequest = true
+	if isQuiet() {
 		t.Error("a new request counts as arrived")
-	}
-	hasNewRequest = false
-	if close(handlerEnds); isQuiet() {
-		t.Error("the answer of a handler is not awaited")
 	}
 }
 

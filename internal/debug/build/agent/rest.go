@@ -39,24 +39,31 @@ type activity struct {
 	awaitingSignals uint64
 }
 
-// awaitRest returns when all other goroutines wait, and each request without an answer has reached its handler.
+// awaitRest returns when all other goroutines wait, each request without an answer has reached its handler, and no bytes of
+// a request or an answer are on their way to a goroutine.
 func awaitRest() {
 	if isQuiet() {
 		return
 	}
 	var underWay, inCall awakeTime
-	for began := thisMoment(); ; {
+	for began, receivedMiB := thisMoment(), currentTraffic().receivedMiB; ; {
 		runtime.Gosched()
-		requests, counted := unanswered.Load(), countGoroutines()
+		requests, before := unanswered.Load(), currentTraffic()
+		if before.receivedMiB > receivedMiB { // a long answer takes its time, and maxAnswerBytes ends it
+			began, receivedMiB = thisMoment(), before.receivedMiB
+			underWay, inCall = awakeTime{}, awakeTime{}
+		}
 		a := survey()
-		isOnTheWay := a.handlers < requests && !hasOtherServer
+		lacksHandler := a.handlers < requests && !hasOtherServer
+		isOnTheWay := lacksHandler || before.isInTransit || currentTraffic() != before
 		isStuckInCall := a.inSystemCall && inCall.add() > patience
 		switch {
 		case a.busy == nil && !isOnTheWay:
-			noteRest(counted, a)
+			outsideGoAtRest, hasNewRequest = a.awaitingSignals, false
 			return
 		case a.busy == nil && underWay.add() > patience:
-			hasOtherServer = true
+			hasOtherServer = hasOtherServer || lacksHandler
+			abandonTraffic()
 			return
 		case isStuckInCall, a.busy != nil && time.Since(began.wall) > patience && !began.isHeldUp(a, patience):
 			restless = append(restless, a.busy...)
