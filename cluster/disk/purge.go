@@ -110,16 +110,20 @@ func (s *snapshots) beforeWAL() (all []raftlog.Position) {
 	return all
 }
 
-// obsolete reports whether keptSnapshots of the others are newer than p. A restart chooses a snapshot by its index,
-// and NewestSnapshot by its term, so a newer one must come first for both.
+// obsolete reports whether keptSnapshots of the others are newer than p.
 func obsolete(p raftlog.Position, others []raftlog.Position) bool {
-	newer := 0
+	return countNewer(p, others) >= keptSnapshots
+}
+
+// countNewer counts the snapshots that are newer than p. A restart chooses a snapshot by its index, and NewestSnapshot by
+// its term, so a newer one must come first for both.
+func countNewer(p raftlog.Position, others []raftlog.Position) (newer int) {
 	for _, other := range others {
 		if other.Index > p.Index && other.Term >= p.Term {
 			newer++
 		}
 	}
-	return newer >= keptSnapshots
+	return newer
 }
 
 // purge removes the snapshot files that no restart will load, so it changes no step of a lab. The WAL's buffer must be
