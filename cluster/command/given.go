@@ -33,7 +33,7 @@ var givenSpec = &Spec{
 		"cannot reach are refused, but not all.",
 	checkArgs: checkGiven,
 	Examples:  []string{"given logs=1,1,2 | 1,1 | -", "given 1 log=1,1,2,2", "given 2 log=1,1,2 term=3 vote=3 commit=2"},
-	traits:    traits{onNodes, GivesState, keepsClock, causesNoFault, needsDisk},
+	traits:    traits{onNodes, GivesState, keepsClock, causesNoFault, needsChangedFiles},
 	Run:       func(*cluster.Lab, Args) error { return cluster.ErrGivenLate }, // only a session can replace its Lab
 }
 

@@ -13,7 +13,9 @@ type programUse uint8
 
 const (
 	withPrograms programUse = iota + 1
-	needsDisk
+	needsChangedFiles
+	needsFsyncs
+	needsFailingWrite
 	needsOwnNode
 	needsStages
 	needsRequest
@@ -23,7 +25,9 @@ const (
 )
 
 var programRefusals = map[programUse]say.Word{
-	needsDisk:         "raftviz does not know the files of a program",
+	needsChangedFiles: `raftviz only reads the files of a program, and never changes them; "show disk N" lists them`,
+	needsFsyncs:       `the fsyncs of a program do not run under raftviz; "crash N" kills a process, and "stall N TICKS" pauses it`,
+	needsFailingWrite: `raftviz cannot make a write of a program fail; "crash N at FILE:LINE" kills it before one`,
 	needsOwnNode:      "this needs raftviz's own node, and a program does only what its source says",
 	needsStages:       `a program has no named stages; give a line, as in "crash 2 at raft.go:131"`,
 	needsRequest:      "raftexample's REST API has no request for this",
