@@ -37,12 +37,12 @@ func (g runner) TakeFiles(m *sim.Member, step int) (*disk.Taken, error) {
 func (g runner) Recover(m *sim.Member, _ *node.Node, failure *say.Text) (damaged bool) {
 	m.Now = downProcess(g.lastSeen(m))
 	m.Now.Failure, m.Now.Removed = failure, m.Removed
-	g.readKilled(m)
+	g.readFiles(m)
 	g.sim.Log.Change(&m.Now)
 	return false
 }
 
-// lastSeen returns a member without the values of readKilled.
+// lastSeen returns a member without the values of readFiles.
 func (g *Group) lastSeen(m *sim.Member) *view.Node {
 	if seen := g.sim.Log.ChangeTiming().LastSeen[m.ID]; seen != nil && !m.Now.Up {
 		return seen
@@ -50,13 +50,12 @@ func (g *Group) lastSeen(m *sim.Member) *view.Node {
 	return &m.Now
 }
 
-// readKilled gives a node that raftviz has killed the term, the commit index and the log of its files. A process that ends by
-// itself keeps them unknown, because its last flush can race with its exit, and a replay must give the same step.
-func (g *Group) readKilled(m *sim.Member) {
+// readFiles gives a node that was killed or has failed the term, the commit index and the log of its files.
+func (g runner) readFiles(m *sim.Member) {
 	n, files := &m.Now, g.Debuggee.FilesOf(m.ID)
 	setOfNode(&g.sim.Log.ChangeTiming().LastSeen, m.ID, new(*n))
 	r, ok := files.Recover()
-	if endedByItself := n.Failure != nil || n.Removed; endedByItself || !ok {
+	if !ok || g.hasShutDown(n) {
 		return
 	}
 	n.Term, n.Vote, n.Commit = r.Hard.Term, view.NodeID(r.Hard.Vote), r.Hard.Commit
@@ -64,6 +63,16 @@ func (g *Group) readKilled(m *sim.Member) {
 	n.Disk = disk.Describe(r)
 	n.Disk.Killed, n.Disk.PowerLost = files.Remains(), files.Remains()
 	n.Unknown &^= view.FactTerm | view.FactLog | view.FactCommit
+}
+
+// hasShutDown reports whether a process has ended in order: with status 0, or after its removal. It then closes its WAL, and
+// that flush can race with its exit. So its files stay out of the step, which must be the same in a replay.
+func (g runner) hasShutDown(n *view.Node) bool {
+	exit := g.Debuggee.Exits[n.ID]
+	if exit == nil {
+		return n.Removed
+	}
+	return exit.IsClean || !g.HasCodeFailed(n)
 }
 
 // downProcess returns a node whose process has ended. It keeps its last values, which are marked as unknown.

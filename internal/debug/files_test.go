@@ -51,6 +51,12 @@ if has("load") {
 }
 if has("boom") {
 	panic(1)
+}
+if has("fatal") {
+	os.Exit(1)
+}
+if has("quit") {
+	os.Exit(0)
 } //`
 
 func TestTheFilesOfTheSmallNode(t *testing.T) {
@@ -62,10 +68,15 @@ func TestTheFilesOfTheSmallNode(t *testing.T) {
 		r.do("cluster nodes=1; " + elected + lines)
 		return r
 	}
-	t.Run("no step has those of a process that has ended by itself", func(t *testing.T) {
-		r := alone(t, "put boom 1; settle")
+	for _, key := range []string{"boom", "fatal"} {
+		t.Run("a process that has failed has the state of its files: "+key, func(t *testing.T) {
+			alone(t, "put "+key+" 1; settle; expect !node(1).up && node(1).term == 2 && node(1).last == 3 && node(1).commit == 3")
+		})
+	}
+	t.Run("no step has those of a process that has shut down", func(t *testing.T) {
+		r := alone(t, "put quit 1; settle")
 		r.fails("expect node(1).last >= 0", "unknown")
-		if r.prints("show disk 1", "put boom=1"); r.View().Node(1).Disk.Killed != nil {
+		if r.prints("show disk 1", "put quit=1"); r.View().Node(1).Disk.Killed != nil {
 			t.Error("the step has files that can differ in a replay")
 		}
 	})

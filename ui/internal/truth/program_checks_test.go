@@ -39,9 +39,9 @@ var aboutRaftOnly = []string{
 func whyProgramChecks() checks {
 	countsInAdvance := general("RawNode.Advance from 3.6 on: stepsOnAdvance", func(s *statement) bool { return s.v.Nodes[0].Raft != view.Raft35 })
 	return checks{
-		"only a restart shows what %v has kept": fact(func(s *statement) bool { return hasEndedByItself(s.node(0)) }),
+		"only a restart shows what %v has kept": fact(func(s *statement) bool { return hasShutDown(s.node(0)) }),
 		"  %v  is down, so its log is unknown (match %d)": fact(func(s *statement) bool {
-			return hasEndedByItself(s.node(0)) && progressOf(s.leader(), s.nodeID(0)).Match == s.number(1)
+			return hasShutDown(s.node(0)) && progressOf(s.leader(), s.nodeID(0)).Match == s.number(1)
 		}),
 		"raft's applied index on %v is %d": fact(func(s *statement) bool { return s.node(0).Applied == s.number(1) }),
 		"it is in CommittedEntries of Ready #%d": fact(func(s *statement) bool {
@@ -168,7 +168,7 @@ func sharedProgramChecks() checks {
 		}),
 		"it is not answered yet; the client waits for %v": fact((*statement).clientWaits),
 		"%v is in no known log; the log of %s is not known": fact(func(s *statement) bool {
-			return s.isInNoLog(0) && slices.Equal(s.nodeIDs(1), s.v.Where(hasEndedByItself))
+			return s.isInNoLog(0) && slices.Equal(s.nodeIDs(1), s.v.Where(hasShutDown))
 		}),
 		// The table of a trace must not have this heading. That of "show cluster" has question marks below it.
 		"applied": fact(func(*statement) bool { return false }),

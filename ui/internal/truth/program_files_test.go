@@ -3,6 +3,7 @@ package truth
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"raftviz/cluster/act"
 	"raftviz/cluster/disk"
@@ -11,7 +12,11 @@ import (
 
 // This file has the sentences about the files of a program. A test of package screen compares view 7 with etcd's readers.
 
-func hasEndedByItself(n *view.Node) bool { return !n.Up && (n.Failure != nil || n.Removed) }
+// hasShutDown reports whether a process has ended without a panic, and either with status 0 or after its removal.
+func hasShutDown(n *view.Node) bool {
+	failure := n.Failure.String()
+	return !n.Up && !strings.Contains(failure, "panic") && (n.Removed || strings.Contains(failure, "exit status 0"))
+}
 
 // aboutFiles has the texts about the files of a program for which the speaker's own check holds.
 var aboutFiles = []string{
@@ -32,7 +37,7 @@ func fileProgramChecks() checks {
 			}
 			return slices.ContainsFunc(files.Records, names)
 		}),
-		"The places of this node's entries are unknown.": fact(func(s *statement) bool { return hasEndedByItself(s.subject()) }),
+		"The places of this node's entries are unknown.": fact(func(s *statement) bool { return hasShutDown(s.subject()) }),
 		"○ in the buffer": prediction(func(s *statement) bool {
 			return s.subject().Up && len(s.rowsWith(s.format)) <= s.countRecords(disk.NeverWritten)
 		}),

@@ -130,11 +130,20 @@ var programScenes = []programScene{
 		put panic-2 1
 		settle
 		why 2 => planted
+		why 2 => its disk has the log up to index 4, and term 2
+		trace panic-2 => n2 went down before it saved 2/5
+		judge
+		restart 2
+		judge`},
+	{"an exit with status 0", electFirst + `
+		put quit-2 1
+		settle
+		why 2 => exit status 0
 		why 2 => only a restart shows what n2 has kept
 		why 1 5 more => n2 is down, so its log is unknown
 		judge
 		restart 2
-		trace panic-2 => n2 restarted without 2/5
+		trace quit-2 => n2 restarted without 2/5
 		judge`},
 }
 

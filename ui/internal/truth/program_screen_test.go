@@ -141,7 +141,7 @@ func narratorProgramChecks() checks {
 
 func boxProgramChecks() checks {
 	return checks{
-		"its files are unknown": fact(inBox(func(_ *statement, n *view.Node) bool { return hasEndedByItself(n) })),
+		"its files are unknown": fact(inBox(func(_ *statement, n *view.Node) bool { return hasShutDown(n) })),
 		"%s is committed":       memberRowChecks()["%s is committed, not applied"],
 	}
 }
@@ -150,7 +150,7 @@ func boxProgramChecks() checks {
 func logProgramChecks() checks {
 	someNodeIsDown := fact(func(s *statement) bool { return !every(s.v.Nodes, isUp) })
 	return checks{
-		"its entries are unknown": fact(func(s *statement) bool { return slices.ContainsFunc(s.v.Nodes, hasEndedByItself) }),
+		"its entries are unknown": fact(func(s *statement) bool { return slices.ContainsFunc(s.v.Nodes, hasShutDown) }),
 		"unknown":                 someNodeIsDown,
 		"is committed":            fact(func(s *statement) bool { return s.wasCommitted(s.subject().Log.Term(s.index), s.index) }),
 		", committed": fact(pendingRowsWith(", committed", func(s *statement, e *raftpb.Entry, _ string) bool {

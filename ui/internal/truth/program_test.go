@@ -67,7 +67,7 @@ func buildSmallNode(t *testing.T) func() *session.Session {
 	}
 	const save, advance = "saveWAL(rd)", "node.Advance()"
 	plant := strings.NewReplacer(
-		save, `if makes("panic", rd) { panic("planted") } else if !makes("no-save", rd) { `+save+` }`,
+		save, `if makes("panic", rd) { panic("planted") } else if makes("quit", rd) { os.Exit(0) } else if !makes("no-save", rd) { `+save+` }`,
 		"\tstartRaft()\n", "\tstartRaft()\n\tsnapshots.Load()\n", // as the store of raftexample does
 		advance, `if makes("stray-snapshot", rd) { snapshots.SaveSnap(raftpb.Snapshot{Metadata: raftpb.SnapshotMetadata{Term: 2, Index: 5}}) }
 			if !makes("no-advance", rd) { `+advance+` }`,
@@ -122,15 +122,16 @@ func generateOnProgram(t *testing.T, seed int, open func() *session.Session) *ru
 
 func (r *run) isOfProgram() bool { return r.lab.Program() != nil }
 
-// withoutUnknown returns a view in which the processes that have ended have no configuration, and only the killed ones have a
-// term and a log. So a sentence that tells last values as present facts fails its check.
+// withoutUnknown returns a view in which the processes that have ended have no configuration, and those that have shut down
+// have no term and no log. So a sentence that tells last values as present facts fails its check.
 func withoutUnknown(v *view.View) *view.View {
 	known := *v
 	known.Nodes = slices.Clone(v.Nodes)
 	for i, n := range v.Nodes {
 		if !n.Up {
 			blank := *n
-			if blank.Config = (&view.Config{}); n.Failure != nil || n.Removed {
+			blank.Config = &view.Config{}
+			if hasShutDown(n) {
 				blank.Term, blank.Vote, blank.Commit, blank.Log = 0, 0, 0, view.NewLog(0, 0)
 			}
 			known.Nodes[i] = &blank

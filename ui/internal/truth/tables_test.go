@@ -66,7 +66,7 @@ func hideUnknownCells(row []string, n *view.Node) {
 	if !n.Up {
 		row[configuration] = "?"
 	}
-	if hasEndedByItself(n) {
+	if hasShutDown(n) {
 		for _, column := range []int{term, vote, commit, log} {
 			row[column] = "?"
 		}
