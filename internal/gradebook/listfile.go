@@ -125,7 +125,7 @@ func noteRounded(file string, t table) *say.Text {
 	for _, r := range t.rows {
 		for i, cell := range r.cells {
 			if isRounded(cell) && (t.columns == nil || slices.Contains(t.columns.ids, i)) {
-				return say.New("%s:%d: IDs such as %s have lost digits in a spreadsheet, and are not used; give the original export or the XLSX instead", file, r.line, cell)
+				return say.New("%s:%d: IDs such as %s have lost digits in a spreadsheet, and are not used; give the original export, or a list with the IDs as text", file, r.line, cell)
 			}
 		}
 	}

@@ -35,14 +35,14 @@ func TestOnlyANumberHasTwoForms(t *testing.T) {
 		stored, shown string
 		want          Cell
 	}{
-		{"7.1E3", "7100", Cell{"7100", ""}},
-		{"7.1E3", "7.1E3", Cell{"7.1E3", ""}},
-		{"789", "00789 ", Cell{"789", "00789"}},
-		{"0.5", "50%", Cell{"0.5", ""}},
-		{"Li", "Dr. Li", Cell{"Li", ""}},
+		{"7.1E3", "7100", Cell{Value: "7100"}},
+		{"7.1E3", "7.1E3", Cell{Value: "7.1E3"}},
+		{"789", "00789 ", Cell{Value: "789", Shown: "00789"}},
+		{"0.5", "50%", Cell{Value: "0.5"}},
+		{"Li", "Dr. Li", Cell{Value: "Li"}},
 	} {
 		if got := cellOf(c.stored, c.shown); got != c.want {
-			t.Errorf("%q shown as %q gives %q", c.stored, c.shown, got)
+			t.Errorf("%q shown as %q gives %+v", c.stored, c.shown, got)
 		}
 	}
 }

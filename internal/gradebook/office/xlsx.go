@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -32,7 +33,9 @@ var (
 type Workbook struct {
 	// Sheets has the names of the visible sheets.
 	Sheets []string
-	file   *excelize.File
+	// keys has the names under which file knows these sheets.
+	keys []string
+	file *excelize.File
 }
 
 // Cell is the content of a cell.
@@ -40,6 +43,8 @@ type Cell struct {
 	Value string
 	// Shown is a whole number with the zeros and letters that its format adds. It is "" if the format adds nothing.
 	Shown string
+	// IsDamaged is set if the file has no usable value for the cell. Value is "" then.
+	IsDamaged bool
 }
 
 // OpenWorkbook reads the XLSX file at path.
@@ -51,22 +56,37 @@ func OpenWorkbook(path string) (*Workbook, error) {
 	} else if err != nil {
 		return nil, err
 	}
-	sheets := slices.DeleteFunc(file.GetSheetList(), func(sheet string) bool {
-		isVisible, _ := file.GetSheetVisible(sheet)
-		return !isVisible
-	})
-	if len(sheets) == 0 {
+	w := &Workbook{file: file}
+	w.listVisibleSheets()
+	if len(w.Sheets) == 0 {
 		return nil, errNoSheet
 	}
+	sharedStrings := countSharedStrings(file)
 	for name, part := range file.Pkg.Range {
-		file.Pkg.Store(name, withSortedRows(part.([]byte)))
+		file.Pkg.Store(name, normalizeSheet(part.([]byte), sharedStrings))
 	}
-	return &Workbook{sheets, file}, nil
+	return w, nil
 }
 
-// withSortedRows gives the rows of a worksheet rising numbers, because excelize's iterator joins a row to a higher one before
-// it. Other parts of a workbook, and damaged ones, stay as they are.
-func withSortedRows(part []byte) []byte {
+// listVisibleSheets fills Sheets. It renames a sheet in memory if excelize refuses its name, such as one of over 31 letters.
+func (w *Workbook) listVisibleSheets() {
+	for i, name := range w.file.GetSheetList() {
+		key := name
+		isVisible, err := w.file.GetSheetVisible(key)
+		if err != nil {
+			key = fmt.Sprint("\x00", i)        // XML cannot contain this character, so no other sheet has the name
+			_ = w.file.SetSheetName(name, key) // it checks only the new name
+			isVisible, _ = w.file.GetSheetVisible(key)
+		}
+		if isVisible {
+			w.Sheets, w.keys = append(w.Sheets, name), append(w.keys, key)
+		}
+	}
+}
+
+// normalizeSheet gives the rows of a worksheet rising numbers, because excelize's iterator joins a row to a higher one before
+// it. It also calls markCells. Other parts of a workbook, and damaged ones, stay as they are.
+func normalizeSheet(part []byte, sharedStrings int) []byte {
 	type row struct {
 		Number int    `xml:"r,attr"`
 		Cells  string `xml:",innerxml"`
@@ -81,6 +101,7 @@ func withSortedRows(part []byte) []byte {
 	rows := slices.Insert(sheet.Rows, 0, row{})
 	for i := 1; i < len(rows); i++ {
 		rows[i].Number = cmp.Or(rows[i].Number, rows[i-1].Number+1)
+		rows[i].Cells = markCells(rows[i].Cells, sharedStrings)
 	}
 	slices.SortStableFunc(rows, func(a, b row) int { return cmp.Compare(a.Number, b.Number) })
 	for i := 1; i < len(rows); i++ {
@@ -95,7 +116,13 @@ func withSortedRows(part []byte) []byte {
 func WriteTable(path string, rows [][]any) (err error) {
 	file := excelize.NewFile()
 	for i, row := range rows {
-		err = cmp.Or(err, file.SetSheetRow(file.GetSheetName(0), fmt.Sprint("A", i+1), &row))
+		cells := say.Each(row, hideEscapes)
+		err = cmp.Or(err, file.SetSheetRow(file.GetSheetName(0), fmt.Sprint("A", i+1), &cells))
+	}
+	if file.SharedStrings != nil {
+		for _, item := range file.SharedStrings.SI {
+			item.T.Val = strings.ReplaceAll(item.T.Val, hiddenUnderscore, "_x005F_")
+		}
 	}
 	data, writeErr := file.WriteToBuffer()
 	if err = cmp.Or(err, writeErr); err != nil {
@@ -104,18 +131,33 @@ func WriteTable(path string, rows [][]any) (err error) {
 	return disk.CreateOutput(path, data.Bytes())
 }
 
+// escape matches the beginning of a text such as _x0041_, which XLSX reads as "A" (ECMA-376, ST_Xstring).
+var escape = regexp.MustCompile(`_(x[[:xdigit:]]{4})`)
+
+// hiddenUnderscore stands for the underscore of such a text until all cells are set. excelize does not escape a shared string.
+// It also confuses a text with its escaped form, so it must get neither.
+const hiddenUnderscore = "\x00"
+
+func hideEscapes(cell any) any {
+	text, isText := cell.(string)
+	if !isText {
+		return cell
+	}
+	return escape.ReplaceAllString(strings.ReplaceAll(text, hiddenUnderscore, "\uFFFD"), hiddenUnderscore+"$1")
+}
+
 // Rows returns the cells with a value of the sheet with this index in Sheets, by their column from 0. rows[0] is row 1.
 func (w *Workbook) Rows(index int) ([]map[int]Cell, error) {
-	stored, err := w.texts(w.Sheets[index], excelize.Options{RawCellValue: true})
+	stored, err := w.texts(w.keys[index], excelize.Options{RawCellValue: true})
 	if err != nil {
 		return nil, err
 	}
-	shown, err := w.texts(w.Sheets[index], excelize.Options{})
+	shown, err := w.texts(w.keys[index], excelize.Options{})
 	if err != nil {
 		return nil, err
 	}
 	// The iterator of rows takes damaged XML for the end of the sheet. A search reads all of it, and keeps no cell.
-	if _, err := w.file.SearchSheet(w.Sheets[index], "\x00"); errors.As(err, new(*xml.SyntaxError)) {
+	if _, err := w.file.SearchSheet(w.keys[index], "\x00"); errors.As(err, new(*xml.SyntaxError)) {
 		return nil, err
 	}
 	rows := make([]map[int]Cell, len(stored))
@@ -158,6 +200,9 @@ func (w *Workbook) texts(sheet string, o excelize.Options) (texts []map[int]stri
 
 // cellOf returns the cell with a stored value and a formatted one. These are equal for a text.
 func cellOf(stored, shown string) Cell {
+	if stored == damagedMark {
+		return Cell{IsDamaged: true}
+	}
 	number, err := strconv.ParseFloat(stored, 64)
 	if err != nil || shown == stored {
 		return Cell{Value: stored}
@@ -168,5 +213,5 @@ func cellOf(stored, shown string) Cell {
 	if shown = strings.TrimSpace(shown); shown == stored || strings.Trim(stored, "0123456789") != "" {
 		shown = ""
 	}
-	return Cell{stored, shown}
+	return Cell{Value: stored, Shown: shown}
 }
