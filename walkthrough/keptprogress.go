@@ -26,6 +26,9 @@ func (l *Lesson) withKept(r, stored Reached) Reached {
 			if !isAnswered {
 				r.Chosen = Join(r.Chosen, map[string]string{number: condition})
 			}
+			if !isAnswered && l.hasOption(number, condition) {
+				r.Earlier = Join(r.Earlier, map[string]bool{number: true})
+			}
 		case r.Chosen[number] != condition:
 			keepsScore = false
 		}
@@ -37,11 +40,11 @@ func (l *Lesson) withKept(r, stored Reached) Reached {
 }
 
 // Join returns a new map with the answers of both, nil if they have none.
-func Join(older, newer map[string]string) map[string]string {
+func Join[V any](older, newer map[string]V) map[string]V {
 	if len(older)+len(newer) == 0 {
 		return nil
 	}
-	both := map[string]string{}
+	both := map[string]V{}
 	maps.Copy(both, older)
 	maps.Copy(both, newer)
 	return both

@@ -35,6 +35,9 @@ type Reached struct {
 	// Chosen has the conditions of the chosen options, by the number of the step, from 0. A condition identifies
 	// an option in all languages, and also if the order of the options changes: see Question.ChoiceID.
 	Chosen map[string]string `toml:"chosen,omitempty"`
+	// Earlier is set for the steps whose answer in Chosen is from before the user took a finished lesson again. Such an answer
+	// counts for the score, but the lesson asks its question anew.
+	Earlier map[string]bool `toml:"earlier,omitempty"`
 	// RightChoices has the right answers to the questions whose result the user has seen, in the form of Chosen.
 	RightChoices map[string]string `toml:"rightChoices,omitempty"`
 	// Right is the score that a release up to 0.17.0 has stored. It stays until the user takes an answer back.
@@ -262,7 +265,8 @@ func (r Reached) merge(before, saved Reached) Reached {
 		own := r.Chosen[step]
 		hasOtherAnswered, hasNewAnswer := answer != before.Chosen[step], own != "" && own != before.Chosen[step]
 		if hasOtherAnswered && !hasNewAnswer {
-			r.Chosen = Join(r.Chosen, map[string]string{step: answer})
+			r.Chosen, r.Earlier = Join(r.Chosen, map[string]string{step: answer}), maps.Clone(r.Earlier)
+			delete(r.Earlier, step)
 		}
 	}
 	return r
@@ -286,6 +290,10 @@ func (r Reached) update(table map[string]any) {
 	}
 	if r.Seen != nil {
 		table["seen"] = r.Seen
+	}
+	table["earlier"] = r.Earlier
+	if len(r.Earlier) == 0 {
+		delete(table, "earlier")
 	}
 	delete(table, "chosen")
 	// Beside Answers, an empty table says that the user has started again.

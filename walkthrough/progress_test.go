@@ -321,3 +321,29 @@ func TestADroppedLessonFindsTheProgressUnderItsPath(t *testing.T) {
 		t.Errorf("the progress is %+v", r)
 	}
 }
+
+func TestAnEarlierAnswerIsStoredUntilAnyWindowAnswersAgain(t *testing.T) {
+	t.Parallel()
+	path, l := filepath.Join(t.TempDir(), "progress.toml"), OwnLesson("en", "five-minutes")
+	step := slices.IndexFunc(l.Steps, func(s Step) bool { return s.Question != nil })
+	key, q := strconv.Itoa(step), l.Steps[step].Question
+	open := func() *Progress {
+		p, err := OpenProgress(path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return p
+	}
+	save := func(p *Progress, r Reached, wantsEarlier bool) {
+		t.Helper()
+		p.Set(l, r)
+		if err := p.Save(); err != nil || open().Of(l).Earlier[key] != wantsEarlier || open().Of(l).Chosen[key] == "" {
+			t.Fatalf("%v: after %+v, the file has %+v", err, r, open().Of(l))
+		}
+	}
+	save(open(), Reached{Finished: true, Chosen: map[string]string{key: q.ChoiceID(0)}}, false)
+	first := open()
+	save(first, Reached{Chosen: map[string]string{}}, true)
+	save(open(), Reached{Chosen: map[string]string{key: q.ChoiceID(1)}}, false)
+	save(first, Reached{Step: 1, Chosen: map[string]string{}}, false)
+}

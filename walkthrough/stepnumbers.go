@@ -94,7 +94,7 @@ func (r Reached) renumbered(number func(int) (other int, isSame bool)) Reached {
 	step, isSame := number(r.Step)
 	r.Step, r.Done = step, r.Done && isSame
 	r.Chosen, r.Solved = renumberKeys(r.Chosen, number), renumberKeys(r.Solved, number)
-	r.RightChoices = renumberKeys(r.RightChoices, number)
+	r.RightChoices, r.Earlier = renumberKeys(r.RightChoices, number), renumberKeys(r.Earlier, number)
 	seen := r.Seen
 	r.Seen = seen[:0:0] // nil stays nil
 	for _, step := range seen {

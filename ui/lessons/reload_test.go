@@ -43,18 +43,40 @@ func TestTheScoreHasTheAnswersOfTwoWindows(t *testing.T) {
 	}
 }
 
-func TestALinkIntoAFinishedLessonHasTheAnswersUpToItsStep(t *testing.T) {
-	p := openAtHome(t, 80, 24)
-	address := testPage + "#" + screentest.LessonLink(plainQuestions)
+// finishPlainQuestions answers both questions right, and returns the link to their lesson.
+func finishPlainQuestions(t *testing.T) (p *lessonScreen, address string) {
+	p, address = openAtHome(t, 80, 24), testPage+"#"+screentest.LessonLink(plainQuestions)
 	p.Paste(address)
-	p.Press("2", " ", " ", "1", " ", " ")
-	p.Shows("1 of 2 questions answered right")
-	for step, want := range map[string]int{"&step=1": 1, "&step=2&ran=1": 2, "": 0} {
+	p.Press("1", " ", " ", "1", " ", " ")
+	p.Shows("2 of 2 questions answered right")
+	return p, address
+}
+
+func TestAReloadOnAnEarlierPageKeepsAllAnswers(t *testing.T) {
+	p, address := finishPlainQuestions(t)
+	p.Press("L", "1", "enter", "q")
+	p.Paste(address + "&step=1")
+	p.Press(" ", " ", " ", " ")
+	p.Shows("2 of 2 questions answered right")
+}
+
+func TestAReloadOfASecondRunHasOnlyItsAnswers(t *testing.T) {
+	p, address := finishPlainQuestions(t)
+	reload := func(step string, want int) {
+		t.Helper()
 		p.Press("q")
 		if p.Paste(address + step); len(walkOf(p.M).Answers) != want {
 			t.Errorf("the link with %q has the answers %v, want %d", step, walkOf(p.M).Answers, want)
 		}
 	}
+	reload("", 0)
+	p.Press("1", " ", " ")
+	reload("&step=2", 1)
+	if w := walkOf(p.M); ProgressText(w.Lesson, w.Progress) != "✓ 2 of 2 questions right" {
+		t.Errorf("the list of lessons says %q", ProgressText(w.Lesson, w.Progress))
+	}
+	p.Press("2", " ")
+	reload("&step=1", 2)
 }
 
 func TestLeavingAsksAfterCommandsBeyondTheGoalOfATask(t *testing.T) {

@@ -8,6 +8,7 @@ type Reached struct {
 	Done         bool              `json:"Done"`
 	Finished     bool              `json:"Finished"`
 	Chosen       map[string]string `json:"Chosen"`
+	Earlier      map[string]bool   `json:"Earlier,omitempty"`
 	RightChoices map[string]string `json:"RightChoices,omitempty"`
 	Right        int               `json:"Right"`
 	Answers      map[string]int    `json:"Answers"`

@@ -145,6 +145,7 @@ func (e Edit) Progress(r walkthrough.Reached) walkthrough.Reached {
 	p := e.Position(Position{r.Step, r.Done})
 	r.Step, r.Done = p.Step, p.Ran
 	r.Chosen, r.RightChoices, r.Solved = renumberKeys(e, r.Chosen), renumberKeys(e, r.RightChoices), renumberKeys(e, r.Solved)
+	r.Earlier = renumberKeys(e, r.Earlier)
 	seen := []int{}
 	for _, step := range r.Seen {
 		if now, ok := e.Same(step); ok {

@@ -340,14 +340,12 @@ func (w *Walk) Resume(again bool) Position {
 	return w.Beginning(r.Step)
 }
 
-// RestoreAnswers takes over the answers of the progress. It ignores those that no longer fit the text of the lesson.
-func (w *Walk) RestoreAnswers() { w.RestoreAnswersUpTo(len(w.Lesson.Steps) - 1) }
-
-// RestoreAnswersUpTo is RestoreAnswers without the steps after one.
-func (w *Walk) RestoreAnswersUpTo(step int) {
+// RestoreAnswers takes over the answers of the progress. It ignores those of an earlier run, and those that no longer fit the
+// text of the lesson.
+func (w *Walk) RestoreAnswers() {
 	r := w.Progress.Of(w.Lesson)
-	for i, s := range w.Lesson.Whole().Steps[:min(step+1, len(w.Lesson.Steps))] {
-		if s.Question == nil {
+	for i, s := range w.Lesson.Whole().Steps {
+		if s.Question == nil || r.Earlier[strconv.Itoa(i)] {
 			continue
 		}
 		if number := s.Question.FindChoice(r.Chosen[strconv.Itoa(i)]); number >= 0 {
