@@ -99,15 +99,19 @@ func (l *Lesson) NameAmong(lessons []*Lesson) string {
 // finished. If a lesson and a folder have the same name, it returns the lesson. For a file, the course is nil. Any other
 // name can be a word in the title of one lesson, or "practice" for the next practice lesson.
 func Find(language, name string, p *Progress) (*Course, *Lesson, error) {
-	own := Own(language)
+	own := OwnIndex(language)
 	info, err := os.Stat(name)
 	if err != nil && own.Find(name) == nil {
 		if found := own.findMeant(name, p); len(found) == 1 {
-			return own, found[0], nil
+			return own, found[0].Read(), nil
 		}
 	}
 	if err != nil || !info.IsDir() || own.Find(name) != nil {
-		return own.Open(name, nil)
+		c, l, err := own.Open(name, nil)
+		if err != nil {
+			return c, l, err
+		}
+		return c, l.Read(), nil
 	}
 	c, err := OpenDir(name)
 	if err != nil {
@@ -122,15 +126,15 @@ func (p *Progress) firstUnfinished(lessons []*Lesson) *Lesson {
 	return lessons[max(at, 0)]
 }
 
-// FindOwn is Find for the program's own course. It never reads files.
+// FindOwn is Find for the program's own course, which it returns as OwnIndex does. It never reads files.
 func FindOwn(language, name string, p *Progress) (*Course, *Lesson, error) {
-	own := Own(language)
+	own := OwnIndex(language)
 	if l := own.Find(name); l != nil {
-		return own, l, nil
+		return own, l.Read(), nil
 	}
 	found := own.findMeant(name, p)
 	if len(found) == 1 {
-		return own, found[0], nil
+		return own, found[0].Read(), nil
 	}
 	return nil, nil, say.Errorf("walk: there is no lesson %q; %s", name, own.suggest(found))
 }
@@ -175,14 +179,19 @@ func (c *Course) Open(name string, stdin io.Reader) (*Course, *Lesson, error) {
 // After returns the lesson that follows l, nil if l is the last one or not in the course.
 func (c *Course) After(l *Lesson) *Lesson {
 	all := c.All()
-	if next := slices.Index(all, l.Whole()) + 1; next > 0 && next < len(all) {
+	if next := slices.IndexFunc(all, l.isSame) + 1; next > 0 && next < len(all) {
 		return all[next]
 	}
 	return nil
 }
 
 // Number returns the number of a lesson of the course, from 1. The introduction has the number 0.
-func (c *Course) Number(l *Lesson) int { return slices.Index(c.Lessons, l) + 1 }
+func (c *Course) Number(l *Lesson) int { return slices.IndexFunc(c.Lessons, l.isSame) + 1 }
+
+// isSame reports whether a lesson of a course is this one. A lesson of OwnIndex is the same as its whole lesson.
+func (l *Lesson) isSame(other *Lesson) bool {
+	return other == l.Whole() || l.own && other.own && other.File == l.File
+}
 
 // Names returns the names of the lessons, with commas between them.
 func (c *Course) Names() string {

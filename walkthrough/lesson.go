@@ -23,7 +23,7 @@ type Lesson struct {
 	Needs []string
 	// Cluster is the command that starts the cluster.
 	Cluster script.Line
-	// Steps has at least one step.
+	// Steps has at least one step, except in a lesson of OwnIndex.
 	Steps []Step
 	// Warnings are about parts of the file that are valid, but may not do what the author wants.
 	Warnings []error

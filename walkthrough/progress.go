@@ -97,7 +97,10 @@ func (r Reached) withSolved(other Reached) Reached {
 // Solved returns the number of a lesson's tasks that the user has solved.
 func (p *Progress) Solved(l *Lesson) (count int) {
 	r := p.Of(l)
-	for _, step := range l.Whole().Tasks() {
+	if len(r.Solved) == 0 {
+		return 0
+	}
+	for _, step := range l.Read().Whole().Tasks() {
 		if r.Moves(step) > 0 {
 			count++
 		}
@@ -160,9 +163,25 @@ func (p *Progress) find(l *Lesson) Reached {
 	return p.Lessons[l.path()]
 }
 
+// Has reports whether there is any progress in a lesson.
+func (p *Progress) Has(l *Lesson) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	_, hasKey := p.Lessons[l.Key()]
+	if hasKey || l.droppedKey == "" {
+		return hasKey
+	}
+	_, hasPath := p.Lessons[l.path()]
+	return hasPath
+}
+
 // Of returns the progress in a lesson. Its Step is always a step of the lesson, even if the lesson has
-// become shorter.
+// become shorter. It reads a lesson of OwnIndex only if the user has opened it.
 func (p *Progress) Of(l *Lesson) Reached {
+	if l.isUnread() && !p.Has(l) {
+		return Reached{}
+	}
+	l = l.Read()
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	r := l.withValues(p.find(l).withOlderAnswers(l), shownValues).renumbered(l.StepOfNumber)

@@ -19,7 +19,11 @@ func (c *Course) search(text string) []*Lesson {
 		return []*Lesson{c.All()[i]}
 	}
 	return preferTeaching(slices.DeleteFunc(slices.Clone(c.All()), func(l *Lesson) bool {
-		return !hasWords(l.Title+" "+l.In("en").Title, words)
+		titles := l.Title
+		if l.own {
+			titles += " " + OwnIndex("en").Find(l.Name).Title
+		}
+		return !hasWords(titles, words)
 	}))
 }
 

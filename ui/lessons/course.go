@@ -36,17 +36,17 @@ func (w Walk) ListLecture() []*walkthrough.Lesson {
 
 type library struct{ lecture *walkthrough.Course }
 
-// courseOf returns the program's own course, and the reader's progress.
+// courseOf returns the index of the program's own course, and the reader's progress.
 func courseOf(m *screen.Model) (*walkthrough.Course, *walkthrough.Progress) {
 	progress, err := m.Role().OpenProgress()
 	if err != nil {
 		m.Status.ShowFailure(err)
 	}
-	return walkthrough.Own(m.Code()), progress
+	return walkthrough.OwnIndex(m.Code()), progress
 }
 
 func (b library) Names(in lang.Language) (names []string) {
-	for _, l := range slices.Concat(b.lecture.Lessons, walkthrough.Own(in.Code()).All()) {
+	for _, l := range slices.Concat(b.lecture.Lessons, walkthrough.OwnIndex(in.Code()).All()) {
 		if !slices.Contains(names, l.Name) {
 			names = append(names, l.Name)
 		}
@@ -58,7 +58,7 @@ func (b library) Summary(in lang.Language, p *walkthrough.Progress, canPresent b
 	if n := len(b.lecture.Lessons); n > 0 {
 		return in.Plural(n, "with 1 lesson from your teacher", "with %d lessons from your teacher")
 	}
-	course := walkthrough.Own(in.Code())
+	course := walkthrough.OwnIndex(in.Code())
 	if l, begun := currentLesson(course, p); begun {
 		return in.F("%d lessons; go on with “%s”", len(course.All()), l.Name)
 	}
@@ -87,7 +87,7 @@ func currentLesson(c *walkthrough.Course, p *walkthrough.Progress) (l *walkthrou
 		}
 	}
 	l, begun = p.Current(&walkthrough.Course{Lessons: slices.Concat(all[afterFinished:], all[:afterFinished])})
-	isNew := readingText(l, p.Of(l)) == ""
+	isNew := readingText(l, p) == ""
 	if missing := lessonstate.FindMissing(c, l, p); isNew && len(missing) > 0 {
 		return missing[0], begun
 	}
@@ -128,7 +128,7 @@ func (b library) openListAt(m *screen.Model, current *walkthrough.Lesson) {
 		lessons := say.Each(group.Names, course.Find)
 		items = append(items, groupItem(m, m.Say(group.Title), lessons, progress))
 		for _, l := range lessons {
-			add(strconv.Itoa(course.Number(l)), Walk{Lesson: l, Course: course, Progress: progress}, l == current)
+			add(strconv.Itoa(course.Number(l)), Walk{Lesson: l, Course: course, Progress: progress}, l.Name == current.Name)
 		}
 	}
 	m.OpenLessonList(screen.Menu{Title: m.T("the course"), Items: func(*screen.Model) []screen.Item { return items }, At: at}, present)
@@ -149,10 +149,12 @@ func groupItem(m *screen.Model, title string, lessons []*walkthrough.Lesson, p *
 // practiceItem returns the row that leads to the practice lessons, because a low screen has no room for their group.
 func (b library) practiceItem(m *screen.Model, p *walkthrough.Progress) screen.Item {
 	practice := walkthrough.Groups[len(walkthrough.Groups)-1]
-	_, next, _ := walkthrough.FindOwn(m.Code(), "practice", p) // the course always has one
 	return screen.Item{
 		Key: "r", Does: "  " + m.Say(practice.Title) + " …", About: strings.Join(practice.Names, ", "),
-		Act: func(m *screen.Model) { b.openListAt(m, next) },
+		Act: func(m *screen.Model) {
+			_, next, _ := walkthrough.FindOwn(m.Code(), "practice", p) // the course always has one
+			b.openListAt(m, next)
+		},
 	}
 }
 
@@ -184,15 +186,19 @@ func (b library) lectureWalk(m *screen.Model, l *walkthrough.Lesson, p *walkthro
 
 // ProgressText returns the reader's progress in a lesson, "" if they have not begun it.
 func ProgressText(l *walkthrough.Lesson, p *walkthrough.Progress) string {
-	text := readingText(l, p.Of(l))
+	text := readingText(l, p)
 	if solved := p.Solved(l); solved > 0 {
-		text = strings.TrimPrefix(text+" · ", " · ") + lang.Of(l.Language).F("%d of %d tasks solved", solved, len(l.Tasks()))
+		text = strings.TrimPrefix(text+" · ", " · ") + lang.Of(l.Language).F("%d of %d tasks solved", solved, l.CountTasks())
 	}
 	return text
 }
 
-func readingText(l *walkthrough.Lesson, r walkthrough.Reached) string {
-	answered := 0
+func readingText(l *walkthrough.Lesson, p *walkthrough.Progress) string {
+	if !p.Has(l) {
+		return ""
+	}
+	l = l.Read()
+	r, answered := p.Of(l), 0
 	for _, step := range r.Seen { // no other answer is judged
 		if r.Chosen[strconv.Itoa(step)] != "" && answered < l.Questions() {
 			answered++
@@ -218,6 +224,7 @@ func readingText(l *walkthrough.Lesson, r walkthrough.Reached) string {
 
 // openFrom opens a lesson from a screen, where the reader has left it. A presentation goes on with that lesson.
 func openFrom(m *screen.Model, w Walk) {
+	w.Lesson = w.Lesson.Read()
 	if now := m.Mode().Lesson(); now != nil {
 		w.Progress, w.Presents = now.Progress, now.Presents
 		if now.Presents != nil { // the class has seen these solutions

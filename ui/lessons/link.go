@@ -64,7 +64,7 @@ func (library) OpenLink(m *screen.Model, l link.Link) error {
 		return openLinkedMarkdown(m, l)
 	}
 	course, progress := courseOf(m)
-	w := Walk{Lesson: course.Find(l.Lesson), Course: course, Progress: progress}
+	w := Walk{Lesson: walkthrough.OwnLesson(m.Code(), l.Lesson), Course: course, Progress: progress}
 	if w.Lesson == nil {
 		return say.Errorf("there is no lesson %.30q", l.Lesson)
 	}

@@ -15,6 +15,7 @@ func PresentationFile() string { return config.StateFile("presented.toml") }
 
 // openPresented presents a lesson from its first step. That does not change the speaker's own progress.
 func openPresented(m *screen.Model, w Walk) {
+	w.Lesson = w.Lesson.Read()
 	w.Progress, _ = walkthrough.OpenProgress("") // it reads no file
 	openOrAsk(m, withOwnPresentation(w))
 }

@@ -10,11 +10,26 @@ import (
 
 // tasksItem returns the item of the list of lessons that leads to the tasks. There is none if the course has no task.
 func tasksItem(m *screen.Model, c *walkthrough.Course, p *walkthrough.Progress) []screen.Item {
+	solved, tasks := 0, 0
+	for _, l := range inOrderOfStudy(c) {
+		solved, tasks = solved+p.Solved(l), tasks+l.CountTasks()
+	}
+	if tasks == 0 {
+		return nil
+	}
+	open := func(m *screen.Model) { openTasks(m, c, p) }
+	return []screen.Item{{Key: "t", Does: "  " + m.T("Your turn: the tasks …"), About: m.F("%d of %d tasks solved", solved, tasks), Act: open}}
+}
+
+// openTasks lists the tasks of a course, and selects the first unsolved one.
+func openTasks(m *screen.Model, c *walkthrough.Course, p *walkthrough.Progress) {
 	var tasks []screen.Item
 	var isSolved []bool
-	solved := 0
 	for _, l := range inOrderOfStudy(c) {
-		solved += p.Solved(l)
+		if l.CountTasks() == 0 {
+			continue
+		}
+		l = l.Read()
 		for _, step := range l.Tasks() {
 			moves := p.Of(l).Moves(step)
 			sign, about := " ", l.Title
@@ -28,11 +43,5 @@ func tasksItem(m *screen.Model, c *walkthrough.Course, p *walkthrough.Progress) 
 			isSolved = append(isSolved, moves > 0)
 		}
 	}
-	if tasks == nil {
-		return nil
-	}
-	open := func(m *screen.Model) {
-		m.OpenMenu(screen.Menu{Title: m.T("the tasks"), Items: func(*screen.Model) []screen.Item { return tasks }, At: max(slices.Index(isSolved, false), 0)})
-	}
-	return []screen.Item{{Key: "t", Does: "  " + m.T("Your turn: the tasks …"), About: m.F("%d of %d tasks solved", solved, len(tasks)), Act: open}}
+	m.OpenMenu(screen.Menu{Title: m.T("the tasks"), Items: func(*screen.Model) []screen.Item { return tasks }, At: max(slices.Index(isSolved, false), 0)})
 }

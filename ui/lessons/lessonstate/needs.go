@@ -14,7 +14,8 @@ func FindMissing(c *walkthrough.Course, l *walkthrough.Lesson, p *walkthrough.Pr
 	known, needed := map[string]bool{l.Name: true}, map[string]bool{}
 	addWithNeeds(needed, c, l)
 	for _, other := range c.All() {
-		if other != l && (p.Of(other).Finished || slices.Contains(alsoRead, other)) {
+		isAlsoRead := slices.ContainsFunc(alsoRead, func(read *walkthrough.Lesson) bool { return read.File == other.File })
+		if other.File != l.File && (p.Of(other).Finished || isAlsoRead) {
 			addWithNeeds(known, c, other)
 		}
 	}

@@ -1,7 +1,6 @@
 package lessonstate
 
 import (
-	"slices"
 	"strconv"
 	"strings"
 
@@ -71,9 +70,8 @@ func (w *Walk) findPractice() *walkthrough.Lesson {
 	if w.Course == nil || !IsOfCourse(w.Lesson) {
 		return nil
 	}
-	isExplained := func(s walkthrough.Step) bool { return s.Question != nil && s.Question.Review == w.Lesson.Name }
 	for _, l := range w.Course.Lessons {
-		if slices.ContainsFunc(l.Steps, isExplained) && len(w.findMissing(l)) == 0 {
+		if l.Reviews(w.Lesson.Name) && len(w.findMissing(l)) == 0 {
 			return l
 		}
 	}

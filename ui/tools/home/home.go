@@ -77,7 +77,7 @@ func open(m *screen.Model) {
 
 // Refresh reads the files on which the content depends. The reader's progress changes while a lesson
 // covers the home screen. Drawing the picture and reading the course take longer than a frame, so both run in the
-// background. They run in this order, because in a browser they share one thread, and the course takes seconds.
+// background. They run in this order, because in a browser they share one thread, and the picture is seen first.
 func (h *homeScreen) Refresh(m *screen.Model) {
 	h.isHidden, h.courseSummary = screen.HidesHome(m.Role()), ""
 	in, role, course, canPresent := m.Language, m.Role(), m.Lessons, m.CanPresent()

@@ -1,4 +1,4 @@
-// Measures the figures of docs/web.md: make bench-web. The arguments choose among load, picture, keys and lessons.
+// Measures the figures of docs/web.md: make bench-web. The arguments choose among load, first, picture, keys and lessons.
 import fs from "node:fs";
 import { address, browser, open, root, run, shows, text } from "./browser.js";
 
@@ -22,6 +22,23 @@ async function load() {
     }
     report(`navigation to first frame, ${name}`, times);
     if (url === address) report("end of the download to first frame", rest);
+  }
+}
+
+// A new user types as soon as the home screen is drawn.
+async function first() {
+  for (const [name, keys, answer] of [["the first answered keys", ":zz", ":zz"], ["the list of lessons", ":walk\n", "The basics"]]) {
+    const times = [];
+    while (times.length < 5) {
+      const page = await open();
+      await page.waitForFunction(() => globalThis.screenText().includes("Explore a cluster"));
+      const start = performance.now();
+      await page.keyboard.type(keys);
+      await page.waitForFunction((text) => globalThis.screenText().includes(text), answer);
+      times.push(performance.now() - start);
+      await page.close();
+    }
+    report(`first frame to ${name}`, times);
   }
 }
 
@@ -95,5 +112,5 @@ async function lessons() {
   await page.close();
 }
 
-for (const part of [load, picture, keys, lessons]) if (process.argv.length === 2 || process.argv.includes(part.name)) await part();
+for (const part of [load, first, picture, keys, lessons]) if (process.argv.length === 2 || process.argv.includes(part.name)) await part();
 await browser.close();
