@@ -115,7 +115,7 @@ func (p *webPage) View() string {
 	defer p.planRest(time.Now())
 	f := m.Frame()
 	if p.hasAddress {
-		jsPage.Call("draw", m.drawFrame(f).Render(m.palette), m.Work.anyWouldBeLost(m), m.display().Look(m.appearance.Theme).Paper)
+		jsPage.Call("draw", m.drawFrame(f).Render(m.palette), m.Work.anyWouldBeLost(m), m.display().Look(m.appearance.Theme).Paper, m.appearance.Theme)
 	}
 	if s := spokenOf(m, f); s != p.spoken {
 		jsPage.Call("speak", map[string]any{"lesson": s.lesson, "status": s.status, "dialog": s.dialog, "choice": s.choice})

@@ -13,11 +13,23 @@ export function showPlace(place: Place, fragment: string, title: string, isNew: 
   document.title = title ? `${title} · raftviz` : homeTitle;
   if (isFigure) return;
   const url = Object.assign(new URL(location.href), { hash: fragment });
+  changeHistory(() => history[isNew ? "pushState" : "replaceState"]({ run, place } satisfies Entry, "", url));
+}
+
+function changeHistory(change: () => void) {
   try {
-    history[isNew ? "pushState" : "replaceState"]({ run, place } satisfies Entry, "", url);
+    change();
   } catch {
     // Safari refuses frequent changes. The next one corrects the address.
   }
+}
+
+/** dropSetting removes a field from the query of the address. */
+export function dropSetting(name: string) {
+  const url = new URL(location.href);
+  if (isFigure || !url.searchParams.has(name)) return;
+  url.searchParams.delete(name);
+  changeHistory(() => history.replaceState(history.state, "", url));
 }
 
 /** visit returns the input that opens the present entry of the history. */

@@ -3,7 +3,7 @@ import initBrotli, { BrotliStreamResultCode, DecompressStream } from "brotli-dec
 import * as brotli from "brotli-dec-wasm/web/bg.wasm";
 import { expose, type Remote, wrap } from "comlink";
 import { type FileWithPath, fromEvent } from "file-selector";
-import { firstVisit, showPlace, visit } from "./address";
+import { dropSetting, firstVisit, showPlace, visit } from "./address";
 import { connectButtons, showButtons } from "./buttons";
 import { all, element, isFigure, isTouch, language, seen, settings } from "./surroundings";
 import { draw, terminal, themes } from "./terminal";
@@ -70,7 +70,8 @@ function start(code: WebAssembly.Module) {
   dialog.onclose = () => (program ? terminal.focus() : start(code));
   element("loading").hidden = false;
   withStorage((storage) => Object.keys(storage).forEach((key) => sendState(key, storage.getItem(key))));
-  program.run(code, language, location.href.replace(/[?#].*/, "")).then(end, end);
+  if (!settings.has("theme")) withStorage((storage) => (chosenTheme = storage.getItem(themeKey) ?? ""));
+  program.run(code, language, location.href.replace(/[?#].*/, ""), chosenTheme).then(end, end);
   display();
   seen.then(() => {
     send(firstVisit());
@@ -89,7 +90,8 @@ const actions: Actions = {
       if (element(`spoken-${name}`).textContent !== text) element(`spoken-${name}`).textContent = text;
     }
   },
-  draw(frame: string, hasWork: boolean, paper: string) {
+  draw(frame: string, hasWork: boolean, paper: string, theme: string) {
+    keepTheme(theme);
     applyTheme(paper === themes.dark.background ? "dark" : "light");
     unsaved = hasWork;
     element("loading").hidden = true;
@@ -128,6 +130,17 @@ function sendState(key: string | null, text: string | null) {
 }
 
 const prefersDark = matchMedia("(prefers-color-scheme: dark)"), prefersStill = matchMedia("(prefers-reduced-motion: reduce)");
+
+const themeKey = "raftviz-theme";
+let chosenTheme = "";
+
+/** keepTheme stores the choice of :theme. It removes the theme from the address, because a reload would prefer that one. */
+function keepTheme(name: string) {
+  if (name === chosenTheme) return;
+  chosenTheme = name;
+  withStorage((storage) => storage.setItem(themeKey, name));
+  dropSetting("theme");
+}
 
 function applyTheme(name: keyof typeof themes) {
   if (terminal.options.theme === themes[name]) return;

@@ -29,8 +29,8 @@ export interface Actions {
   showPlace(place: Place, fragment: string, title: string, isNew: boolean): void;
   showButtons(buttons: Button[]): void;
   speak(texts: Record<string, string>): void;
-  /** paper is the background of the program's theme. */
-  draw(frame: string, hasWork: boolean, paper: string): void;
+  /** paper is the background of the program's theme, and theme its name, "" if the user has chosen none. */
+  draw(frame: string, hasWork: boolean, paper: string, theme: string): void;
   setState(name: string, text: string | null): void;
   copy(text: string): Promise<boolean>;
   download(name: string, text: string): void;

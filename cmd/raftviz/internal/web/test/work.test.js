@@ -108,6 +108,18 @@ test("the page takes the colours of :theme, also for inverse text", async () => 
   assert.equal(await page.evaluate(() => getComputedStyle(document.documentElement).backgroundColor), "rgb(22, 24, 29)");
 });
 
+test("a reload keeps :theme, but a later address with a theme has its own", async () => {
+  const page = await atHome(`${address}?theme=light`, { colorScheme: "light" });
+  const paper = () => page.evaluate(() => getComputedStyle(document.documentElement).backgroundColor);
+  await run(page, "theme dark", /the theme is dark/);
+  await page.reload();
+  await shows(page, /Explore a cluster/);
+  assert.equal(await paper(), "rgb(22, 24, 29)");
+  await page.goto(`${address}?theme=light`);
+  await shows(page, /Explore a cluster/);
+  assert.equal(await paper(), "rgb(253, 253, 251)");
+});
+
 test("Back and Forward keep the moves of a task", async () => {
   const page = await atHome();
   await page.goto(`${address}#v=3&lesson=election&step=15`);
