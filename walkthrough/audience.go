@@ -35,7 +35,8 @@ func (a Audience) Knows(l *Lesson, task int) bool {
 // show. The steps keep their numbers.
 //
 // If the solutions are withheld, no Task has one. A known task keeps the text below it, and its step runs the solution only
-// if later steps build on that. After any other task, those later steps are closed: they are empty.
+// if later steps build on that. After any other task, those later steps are closed: they are empty. A step with only text
+// stays open, unless it quotes a solution that the audience lacks.
 func (l *Lesson) For(a Audience) *Lesson {
 	if l.whole != nil && l.Audience.Withholds == a.Withholds && slices.Equal(l.Audience.Known, a.Known) {
 		return l // so a class shares its presenter's lesson, and the cached clicks of the slide
@@ -51,8 +52,10 @@ func (l *Lesson) For(a Audience) *Lesson {
 			closedBy = 0
 		}
 		switch {
+		case closedBy > 0 && s.isOnlyText() && !whole.quotesSolution(i, closedBy-1):
+			s.Unsolved = closedBy
 		case closedBy > 0:
-			*s = Step{Line: s.Line, ClosedBy: closedBy}
+			*s = Step{Line: s.Line, ClosedBy: closedBy, Unsolved: closedBy}
 			clear(lines[s.Line-1 : whole.lastLineOf(i)])
 		case s.Task != nil && a.Withholds:
 			s.Task = s.Task.withoutSolution
@@ -85,17 +88,24 @@ func (l *Lesson) Whole() *Lesson { return cmp.Or(l.whole, l) }
 func (l *Lesson) BuildsOn(task int) bool {
 	steps := l.Whole().Steps
 	for _, s := range steps[task+1:] {
-		isOnlyText := len(s.Lines) == 0 && s.Question == nil && s.Task == nil
-		if !isOnlyText || s.quotes(steps[task].ActsAfterSetup()) {
+		if !s.isOnlyText() || s.quotes(steps[task].ActsAfterSetup()) {
 			return !s.StartsCluster()
 		}
 	}
 	return false
 }
 
-// quotes reports whether the text of a step has one of the commands. A command of one word can be a part of any sentence.
+func (s *Step) isOnlyText() bool { return len(s.Lines) == 0 && s.Question == nil && s.Task == nil }
+
+// quotesSolution reports whether a step quotes the solution of an earlier task, from the step firstTask on.
+func (l *Lesson) quotesSolution(step, firstTask int) bool {
+	isQuoted := func(s Step) bool { return s.Task != nil && l.Steps[step].quotes(s.ActsAfterSetup()) }
+	return slices.ContainsFunc(l.Steps[firstTask:step], isQuoted)
+}
+
+// quotes reports whether the title or the text of a step has one of the commands. A command of one word can be a part of any sentence.
 func (s *Step) quotes(commands []string) bool {
-	texts := say.Each(slices.Concat(s.Before, s.After), Block.String)
+	texts := append(say.Each(slices.Concat(s.Before, s.After), Block.String), s.Title)
 	return slices.ContainsFunc(commands, func(c string) bool { return strings.Contains(c, " ") && contains(texts, c) })
 }
 

@@ -154,3 +154,19 @@ func TestOnlyTheSameAudienceSharesALesson(t *testing.T) {
 		t.Error("an audience gets the lesson with its notes")
 	}
 }
+
+func TestOnlyATextThatQuotesALackingSolutionIsClosed(t *testing.T) {
+	t.Parallel()
+	for summary, isClosed := range map[string]bool{
+		"## Summary\nBye.": false, "## Summary\nSo `campaign 2` wins.": true, "## Summary\nSo `crash 3` is enough.": true, "## Why campaign 2 wins\nBye.": true,
+	} {
+		l, err := Parse("a.md", strings.NewReplacer("cluster seed=2", "settle", "## Summary\nBye.", summary).Replace(secretsText))
+		if err != nil {
+			t.Fatal(err)
+		}
+		part := l.For(Audience{Withholds: true})
+		if s := part.Steps[3]; s.ClosedBy > 0 != isClosed || s.Unsolved != 1 || strings.Contains(part.Source(), summary) == isClosed {
+			t.Errorf("%q gives the step %+v", summary, s)
+		}
+	}
+}

@@ -78,6 +78,9 @@ type Step struct {
 	ShowsControls bool
 	// ClosedBy is the step, from 1, of the task whose withheld solution this step needs. It is 0 for an open step.
 	ClosedBy int
+	// Unsolved is the step, from 1, of the task whose withheld solution the cluster of this step lacks, 0 for none. A closed
+	// step has it, and so does a text that stays open among the closed steps.
+	Unsolved int
 	// setup is the number of Lines above setupMark.
 	setup   int
 	folding folding

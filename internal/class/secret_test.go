@@ -250,7 +250,7 @@ func TestAnEditDoesNotMakeAResumedClassRunASkippedSolution(t *testing.T) {
 			t.Errorf("the solution is in %s", where)
 		}
 	}
-	c.teacher.Shows("1 of 3")
+	c.teacher.Shows("3 of 3")
 }
 
 func TestYAsksAndThenOpensTheLaterStepsAlsoForAResumedClass(t *testing.T) {

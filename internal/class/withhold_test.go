@@ -237,8 +237,8 @@ func TestARestoredCopyStaysBehindTheTaskThatTheStudentHasSolved(t *testing.T) {
 func TestSkippingATaskSaysThatItsLaterStepsStayClosed(t *testing.T) {
 	_, s := beginExam(t)
 	s.Press("X")
-	if s.Shows("The end", "solve the task first"); s.hasSecret() {
-		t.Error("the last page has the solution")
+	if s.Shows("4 of 4: Summary", "solve the task first"); s.hasSecret() {
+		t.Error("the summary has the solution")
 	}
 }
 
@@ -303,4 +303,24 @@ func TestTheStepsFromTheNextClusterOnStayOpen(t *testing.T) {
 	}
 	s.openStep(4)
 	s.Shows("5 of 6: Anew")
+}
+
+func TestATextAmongClosedStepsStaysOpenAndTheLaterStepsCatchUp(t *testing.T) {
+	_, s := beginExam(t, "## Afterwards", "## Remark\nA text.\n## Afterwards")
+	s.Press("X")
+	s.Shows("3 of 5: Remark")
+	s.Press(" ")
+	s.Shows("5 of 5: Summary")
+	s.Press("backspace")
+	if s.Shows("3 of 5: Remark"); s.hasSecret() {
+		t.Fatal("the lesson has run the solution")
+	}
+
+	_, s = beginExam(t, "## Afterwards", "## Remark\nA text.\n## Afterwards")
+	s.Press("X", "backspace") // no closed step has been passed
+	s.Enter("campaign 2", "settle")
+	s.openStep(3)
+	if s.Shows("4 of 5: Afterwards"); s.M.Viewer.View().Leader() != 2 {
+		t.Errorf("the step runs on the unsolved cluster:\n%s", s.M.View())
+	}
 }

@@ -51,7 +51,7 @@ func linkToLesson(w *lessonstate.Walk) (link.Link, error) {
 	public := w.Lesson.ForLink()
 	l.Markdown, l.Name = public.Source(), public.OrderName()
 	if at := slices.IndexFunc(public.Steps, func(s walkthrough.Step) bool { return s.ClosedBy > 0 }); at >= 0 { // no reader could open it
-		return l, say.Errorf("later steps need the withheld solution of step %d; begin the next commands with cluster", at)
+		return l, say.Errorf("later steps need the withheld solution of step %d; begin the next commands with cluster", public.Steps[at].ClosedBy)
 	}
 	if len(l.Markdown) > link.MaxText {
 		return l, say.Errorf("the lesson has %d bytes; at most %d are allowed", len(l.Markdown), link.MaxText)

@@ -83,10 +83,17 @@ func WriteHandout(path, title string, all ...DrawnLesson) error {
 	return disk.WriteOutput(path, []byte(say.Printable(page.String())), append(inputs, "-")...)
 }
 
+// staysOnWorksheet reports whether a worksheet has the text of a step that follows a question or a task. A summary can explain
+// a solution, unless the lesson withholds them.
+func staysOnWorksheet(l *walkthrough.Lesson, step int) bool {
+	isOpenText := l.Withholds && len(l.Steps[step].Lines) == 0
+	return isOpenText || slices.ContainsFunc(l.Steps[step:], hasQuestion)
+}
+
 // layOut returns what the template needs of a lesson.
 //
 // Without answers, the page has the lesson up to the first question or task. After that, it has these with their
-// commands and screens, and the texts that lead to a later question. A new sheet begins after each question or task,
+// commands and screens, and the texts of staysOnWorksheet. A new sheet begins after each question or task,
 // unless the next step only asks about a new cluster.
 func (d DrawnLesson) layOut() map[string]any {
 	in, l, pictures, right, answers := lang.Of(d.Language), d.Lesson, d.pictures, d.right, d.hasAnswers
@@ -99,7 +106,7 @@ func (d DrawnLesson) layOut() map[string]any {
 			step.Question, step.Number = s.Question, i+1
 		}
 		switch {
-		case s.ClosedBy > 0 && s.ClosedBy < i:
+		case s.ClosedBy > 0 && l.Steps[i-1].ClosedBy > 0:
 			continue
 		case s.ClosedBy > 0: // the first one stands for all
 			note := in.T("The next steps are not on this sheet, because they need the solution of this task.")
@@ -113,7 +120,7 @@ func (d DrawnLesson) layOut() map[string]any {
 			step.After, step.Commands, step.Picture = s.After, s.Acts(), template.HTML(pictures[i])
 		case questions+tasks == 0:
 			step.After, step.Commands, step.Picture = s.After, listShownCommands(&s), template.HTML(pictures[i])
-		case s.Question == nil && !slices.ContainsFunc(l.Steps[i:], hasQuestion):
+		case s.Question == nil && !staysOnWorksheet(l, i):
 			continue
 		case s.Question == nil:
 			step.After = s.After

@@ -66,3 +66,24 @@ func TestAWorksheetLeavesTheReadyOfAPracticeQuestionOpen(t *testing.T) {
 		}
 	}
 }
+
+func TestAWorksheetKeepsTheSummaryOfALessonThatWithholdsItsSolutions(t *testing.T) {
+	t.Parallel()
+	const task = "## Task\n```raft\nsettle\n```\n```task\nElect n2.\nstudent\nexpect leader == 2\nsolution:\ncampaign 2\nsettle\n```\n"
+	const put, summary = "## Put\n```raft\nput x 1\n```\n", "## Summary\nHomework is due on Friday.\n"
+	for _, tt := range []struct {
+		matter, steps       string
+		hasSummary, hasNote bool
+	}{
+		{"withhold = true", summary, true, false},
+		{"withhold = true", put + summary, true, true},
+		{"withhold = true", summary + put, true, true},
+		{"", summary, false, false},
+	} {
+		l := parse(t, "+++\ntitle = 'A'\nlang = 'en'\nminutes = 1\n"+tt.matter+"\n+++\n"+task+tt.steps)
+		page := export(t, l, false)
+		if strings.Contains(page, "due on Friday") != tt.hasSummary || strings.Contains(page, "not on this sheet") != tt.hasNote {
+			t.Errorf("%+v: the worksheet lacks a text, or has one too many", tt)
+		}
+	}
+}

@@ -61,13 +61,14 @@ func (w *Walk) NextOpen() int {
 	return step
 }
 
-// CatchUp forgets the results of steps that were skipped while p was closed, so that their commands run now.
+// CatchUp forgets the results of the steps that lack a solution which the reader now has, so that they run again on the way to p.
 func (w *Walk) CatchUp(p Position) {
-	if p.Step >= len(w.Done) {
+	last := min(p.Step, len(w.Done)-1)
+	if last < 0 {
 		return
 	}
-	task := Position{Step: w.Done[p.Step].closedBy - 1}
-	if task.Step < 0 || p == task {
+	task := Position{Step: w.Done[last].unsolved - 1}
+	if task.Step < 0 || w.Done[last].unsolved == w.Lesson.Steps[last].Unsolved {
 		return
 	}
 	w.latest, w.Done = task, slices.Clone(w.Done[:task.Step])

@@ -22,8 +22,11 @@ func (w *Walk) OffersRetry() bool {
 
 // Onward returns the position to which the reader goes on. During a retry, that is the next of its questions, or the end.
 func (w *Walk) Onward() Position {
-	if w.Retry == nil || !w.Ran {
+	if !w.Ran {
 		return w.After(w.Position)
+	}
+	if w.Retry == nil {
+		return w.Beginning(w.NextOpen())
 	}
 	if next := slices.IndexFunc(w.Retry, func(step int) bool { return step > w.Step }); next >= 0 {
 		return w.Beginning(w.Retry[next])

@@ -80,6 +80,6 @@ func (w *Walk) IsMissed(step int) bool {
 		return w.Asked[step] != 0 && w.Answers[step] != w.Asked[step]
 	}
 	chosen := w.Answers[step]
-	isJudged := step < len(w.Done) && w.Done[step].closedBy == 0
+	isJudged := step < len(w.Done) && w.Done[step].unsolved == 0
 	return isJudged && chosen != 0 && chosen != w.Done[step].Right && w.Passed(step)
 }

@@ -38,7 +38,7 @@ type storedPlace struct {
 type storedResult struct {
 	Right    int      `json:"Right"`
 	Outputs  []string `json:"Outputs"`
-	ClosedBy int      `json:"BarredBy,omitempty"`
+	Unsolved int      `json:"BarredBy,omitempty"`
 }
 
 // storedAttempt is a frame.Attempt.
@@ -86,7 +86,7 @@ func (w *Walk) Store() Stored {
 		s.Answers[step] = answer.Number(w.questionAt(step)) + 1
 	}
 	for step, r := range w.Done {
-		s.Done = append(s.Done, storedResult{r.Right.Number(w.questionAt(step)), r.Outputs, r.closedBy})
+		s.Done = append(s.Done, storedResult{r.Right.Number(w.questionAt(step)), r.Outputs, r.unsolved})
 	}
 	for step := -1; step <= w.latest.Step; step++ {
 		for _, p := range []Position{{step, false}, {step, true}} {
@@ -105,7 +105,7 @@ func (w *Walk) Store() Stored {
 func (w *Walk) Load(s Stored) {
 	w.Position, w.latest, w.Attempt = Position(s.Position), Position(s.Latest), s.Attempt.load()
 	for step, r := range s.Done {
-		w.Done = append(w.Done, Result{ChoiceOfNumber(w.questionAt(step), r.Right), r.Outputs, r.ClosedBy})
+		w.Done = append(w.Done, Result{ChoiceOfNumber(w.questionAt(step), r.Right), r.Outputs, r.Unsolved})
 	}
 	w.VisitedTask, w.Running = s.VisitedTask, s.Running
 	for step, answer := range s.Answers {

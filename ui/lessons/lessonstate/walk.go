@@ -103,8 +103,8 @@ type Result struct {
 	Right Choice
 	// Outputs are the outputs of its commands.
 	Outputs []string
-	// closedBy is the step's ClosedBy at the time of this result. If it is set, no commands have run.
-	closedBy int
+	// unsolved is the step's Unsolved at the time of this result. If it is set, no commands have run.
+	unsolved int
 }
 
 // New returns a lesson that has not begun. Begin or Follow must be called next.
@@ -197,7 +197,7 @@ func (w *Walk) Reached(here Location, v *view.View, outputs []string) (err error
 			right, err = -1, &script.Error{Name: w.Lesson.File, Line: q.Line, Err: err}
 		}
 	}
-	w.Done = append(w.Done, Result{Right: ChoiceOfNumber(w.Question(), right), Outputs: outputs, closedBy: w.Current().ClosedBy})
+	w.Done = append(w.Done, Result{Right: ChoiceOfNumber(w.Question(), right), Outputs: outputs, unsolved: w.Current().Unsolved})
 	return err
 }
 
@@ -240,7 +240,11 @@ func (w *Walk) Before() (before Position, ok bool) {
 	if w.Step == 0 {
 		return before, false
 	}
-	return w.Allowed(Position{w.Step - 1, w.Lesson.Steps[w.Step-1].Task == nil}), true
+	step := w.Step - 1
+	for w.Lesson.Steps[step].ClosedBy > 0 {
+		step--
+	}
+	return Position{step, w.Lesson.Steps[step].Task == nil}, true
 }
 
 // lines returns the commands that lead to a position from the one before it.
