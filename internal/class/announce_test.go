@@ -28,7 +28,7 @@ func TestAQuestionBringsAStudentBackFromACopyThatKeepsItsWork(t *testing.T) {
 		anna.Shows("you chose answer 2")
 		c.answer(2, anna)
 		anna.Press("a", "n", "q", "a", "r")
-		if commands := anna.M.Viewer.State().Commands; commands[len(commands)-1] != "note 1" {
+		if commands := anna.M.Viewer.State().Commands; commands[len(commands)-1] != "put mine 1" { // the vote has refused the note
 			t.Errorf("the copy has the commands %q", commands)
 		}
 	}

@@ -34,10 +34,17 @@ func (m *State) AwaitsVote() bool {
 	return user.OpenVote.IsIn(w.Lesson) && user.OpenVote.Step == w.Step
 }
 
+// IsLockedByVote reports whether the screen may give no hint. That holds at each step of the lesson on which the class votes,
+// because commands at an earlier step lead to the answer too.
+func (m *State) IsLockedByVote() bool {
+	w := m.mode.Lesson()
+	return w != nil && m.role.Rights().OpenVote.IsIn(w.Lesson) || m.AwaitsVote()
+}
+
 // WhyVoting returns why the screen gives no details now, "" if it does.
 func WhyVoting(m *State) string {
 	switch {
-	case !m.AwaitsVote():
+	case !m.IsLockedByVote():
 		return ""
 	case m.role.Rights().OpenVote.Lesson == nil:
 		return m.T("answer the question first; try it after its result")
@@ -61,7 +68,7 @@ var hintlessActions = func() []keyaction.ID {
 
 // whyHinting returns why a key does nothing during a vote, "" if it works.
 func (b *Binding) whyHinting(m *State) string {
-	if b.Place == OnLesson || !m.AwaitsVote() {
+	if b.Place == OnLesson || !m.IsLockedByVote() {
 		return ""
 	}
 	return Unless(slices.Contains(hintlessActions, b.ID), WhyVoting(m))
