@@ -66,6 +66,8 @@ type Hall struct {
 	guessed outlines
 	// presented is what a later server needs to go on presenting.
 	presented published[presented]
+	// lastSteps has, by the key of a lesson, the last step that the presenter has shown of it to students.
+	lastSteps sync.Map
 	// withholds is set while the presenter's lesson or the homework withholds its solutions.
 	withholds atomic.Bool
 	// stage is what the presenter shows, nil without a presenter.

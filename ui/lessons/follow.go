@@ -25,7 +25,7 @@ func CopyOf(followed *lessonstate.Walk) Walk {
 	progress, _ := walkthrough.OpenProgress("") // it reads no file
 	lesson := followed.Lesson
 	progress.Set(lesson, walkthrough.Reached{Step: min(followed.Step, len(lesson.Steps)-1), Done: followed.Ran && followed.Task() == nil})
-	return Walk{Lesson: lesson, Progress: progress, presenterStep: followed.Step}
+	return Walk{Lesson: lesson, Course: followed.Course, Progress: progress, presenterStep: followed.Step}
 }
 
 func (l *followedLesson) FirstKeys(m *screen.Model, ofLesson []frame.Hint) (keys []frame.Hint, more bool) {

@@ -45,10 +45,10 @@ func (g Guest) Load(s *Stored, shelf *session.Shelf, isCopy bool) Loaded {
 		w.Progress, _ = walkthrough.OpenProgress("") // it reads no file
 		w.Progress.Set(lesson, walkthrough.Reached{Solved: g.Progress.Of(lesson).Solved})
 	}
-	switch {
-	case s.HasCourse && lessonstate.IsOfCourse(lesson):
+	switch hasCourse := s.HasCourse || isCopy; {
+	case hasCourse && lessonstate.IsOfCourse(lesson):
 		w.Course = walkthrough.Own(s.Language)
-	case s.HasCourse:
+	case hasCourse:
 		w.Course = &walkthrough.Course{Lessons: g.Lessons}
 	}
 	l, edit := newLessonMode(w), lessonstate.Compare(s.FindOutline(lesson), lessonstate.OutlineOf(lesson))

@@ -47,7 +47,7 @@ func Store(work screen.Copy) *Stored {
 		l.outline = lessonstate.OutlineOf(lesson)
 	}
 	return &Stored{
-		Key: lesson.Key(), Language: lesson.Language, Checksum: sumCommands(lesson), HasCourse: l.walk.Course != nil,
+		Key: lesson.Key(), Language: lesson.Language, Checksum: sumCommands(lesson), HasCourse: l.walk.Course != nil && l.walk.PresenterStep == 0,
 		Walk: walk, FirstStep: l.walk.PresenterStep, Outline: l.outline, Restarts: l.isRestarting(),
 		Attempted: slices.IndexFunc(lesson.Steps, func(s walkthrough.Step) bool { return s.Task != nil && s.Task == l.attempted }),
 		Judged:    slices.IndexFunc(lesson.Steps, func(s walkthrough.Step) bool { return s.Task != nil && &s.Task.Task == work.Task }),
@@ -55,7 +55,7 @@ func Store(work screen.Copy) *Stored {
 }
 
 // presenterStep returns Walk.PresenterStep. Up to 0.15.0, each lesson has stored the step at which it was opened. Only a copy
-// of the presenter's lesson has no course.
+// of the presenter's lesson is stored without HasCourse.
 func (s *Stored) presenterStep() int {
 	if s.HasCourse {
 		return 0
