@@ -95,7 +95,7 @@ func (n *narrator) whatNext(m *Model, routine bool) string {
 	down, isClear := NodeToRestart(&m.Viewer)
 	switch {
 	case faultrow.HasCut(v):
-		return m.F("Press %s and then h to heal every link, and %s to play on.", m.Keys.Of(keyaction.Faults), m.Keys.Of(keyaction.Play))
+		return m.F("Press %s and then %s to heal every link, and %s to play on.", m.Keys.Of(keyaction.Faults), m.Keys.OfHeal(), m.Keys.Of(keyaction.Play))
 	case !isClear && m.mustSelect(down):
 		return m.F("Select %v with %s. Then press %s to restart it, and %s to play on.", down, m.Keys.Of(keyaction.NextNode), m.Keys.Of(keyaction.Restart), m.Keys.Of(keyaction.Play))
 	case down != 0:
@@ -129,7 +129,7 @@ func (n *narrator) proposeExperiment(m *Model, routine bool) string {
 func nameExperiment(m *State) string {
 	switch {
 	case proposesSnapshot(m):
-		return m.F("%s and then %s for a snapshot", m.Keys.Of(keyaction.Faults), NeedSnapshotKey)
+		return m.F("%s and then %s for a snapshot", m.Keys.Of(keyaction.Faults), nameNeedSnapshot(m))
 	case m.Keys.offers(m, keyaction.Members) && !hasHappened(&m.Viewer, moment.Configured):
 		return m.F("%s to add a member", m.Keys.Of(keyaction.Members))
 	}
@@ -169,7 +169,11 @@ func adviseAfterOwnSnapshot(m *State) string {
 	if !exists || m.Viewer.Step(last).Kind != view.KindControl || !offersSnapshot(m) {
 		return ""
 	}
-	return m.F("Press %s and then %s to have a snapshot sent.", m.Keys.Of(keyaction.Faults), NeedSnapshotKey)
+	return m.F("Press %s and then %s to have a snapshot sent.", m.Keys.Of(keyaction.Faults), nameNeedSnapshot(m))
+}
+
+func nameNeedSnapshot(m *State) string {
+	return m.Keys.OfItem(NeedSnapshotKey, m.T("make a follower need a snapshot"))
 }
 
 // NeedSnapshotKey chooses the fault that makes a follower need a snapshot.

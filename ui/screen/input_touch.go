@@ -89,6 +89,11 @@ func (b *Binding) touchName(m *State) string {
 	case b.button != "":
 		return "[" + m.Within("button", b.button) + "]"
 	}
+	for p := range frame.Pages {
+		if b.ID == keyaction.View(p) {
+			return "[" + m.Within("button", "view") + " › " + m.T(p.String()) + "]"
+		}
+	}
 	titles := []string{OfCluster: m.Within("button", "actions"), OfView: m.Within("button", "view"), OfNode: m.Within("button", "node")}
 	for menu, title := range titles {
 		if b.Taps[menu] > 0 {

@@ -81,6 +81,19 @@ func (km *Keymap) Of(id keyaction.ID) string {
 	return cmp.Or(km.buttons[id.Name()], km.Charset.Keys(config.Shown(b.FirstKey())))
 }
 
+// OfItem returns how a text names an item of a menu: by its key, or on a touch screen by its words.
+func (km *Keymap) OfItem(key, does string) string {
+	if km.buttons != nil {
+		return "[" + does + "]"
+	}
+	return key
+}
+
+// OfHeal is OfItem for the item of the faults that heals the network.
+func (km *Keymap) OfHeal() string {
+	return km.OfItem("h", km.language.T("heal every link and partition"))
+}
+
 // boundIn returns the binding of a key in a place, nil for none. Full-width punctuation without a binding of its own has
 // that of its ASCII form.
 func (km *Keymap) boundIn(p KeyPlace, k tea.KeyMsg) *Binding {

@@ -108,7 +108,7 @@ func (m *State) HowToGoOn(r offer.Remedy) string {
 	case m.needsRestart():
 		return m.HowToRestart()
 	case offer.NeedsHealing(m.Viewer.View()):
-		return m.F("%s and then h heals the network", m.Keys.Of(keyaction.Faults))
+		return m.F("%s and then %s heals the network", m.Keys.Of(keyaction.Faults), m.Keys.OfHeal())
 	case m.Viewer.Playing() && r == offer.Elect:
 		return m.T("try again when a node leads")
 	case m.Viewer.Playing() || !canStep(m):

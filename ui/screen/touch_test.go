@@ -235,3 +235,32 @@ func TestRandomTapsKeepTheScreenWhole(t *testing.T) {
 		}
 	}
 }
+
+func TestTheFooterAndTheTabsOfAPhoneOnItsSideNameNoKeys(t *testing.T) {
+	s := open(t, 110, 22, "cluster seed=1", "settle", "campaign 1", "settle")
+	useTouch(s.M)
+	s.Lacks("p put", "q quit", "3 logs", "› logs")
+	s.Click("[put")
+	s.Lacks("esc close", "esc cancel", "enter ")
+}
+
+func TestTheCaptionsOfAPhoneNameOnlyWhatATapCanDo(t *testing.T) {
+	s := openPhone(t)
+	named := []keyaction.ID{keyaction.NextNode, keyaction.Redo, keyaction.Branches, keyaction.Quit, keyaction.View(frame.ReadyPage)}
+	for _, id := range named {
+		if s.M.Keys.buttons[id.Name()] == "" {
+			t.Errorf("texts name the key %s", s.M.Keys.Of(id))
+		}
+	}
+	s.Do("partition 1 | 2,3")
+	if advice := new(narrator).whatNext(s.M, false); !strings.Contains(advice, "and then [heal every link and partition]") {
+		t.Errorf("the advice is %q", advice)
+	}
+	s.Do("heal")
+	if advice := nameExperiment(&s.M.State); !strings.Contains(advice, "and then [make a follower need a snapshot]") {
+		t.Errorf("the advice is %q", advice)
+	}
+	s.tapButton("actions", "undo")
+	s.tapButton("actions", "redo")
+	s.Status("redo", "")
+}

@@ -2,6 +2,7 @@ package scene
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/charmbracelet/bubbles/textinput"
 
@@ -13,7 +14,7 @@ import (
 
 // keys draws the keys that are valid now, as many as fit. The user can click them.
 func keys(f *frame.Frame, c grid.Canvas) {
-	if f.Touch && c.W() < frame.FullWidth { // a tablet can have a keyboard
+	if f.Touch && c.W() < frame.FullWidth {
 		switch isCovered := f.Home != nil || f.Dialog != nil || f.Prompt != nil; {
 		case isCovered || f.Recorded():
 		case f.EditedLoop != nil:
@@ -23,18 +24,31 @@ func keys(f *frame.Frame, c grid.Canvas) {
 		}
 		return
 	}
-	last := lastKeys(f, c.W())
+	last := forScreen(f, lastKeys(f, c.W()))
 	end := c.W() + 1 - hintsWidth(last)
 	x := end
 	for _, k := range last {
 		x = key(f, c, x, k)
 	}
 	x = 1
-	for _, k := range f.Keys {
+	for _, k := range forScreen(f, f.Keys) {
 		if x+hintWidth(k) <= end-2 {
 			x = key(f, c, x, k)
 		}
 	}
+}
+
+// forScreen returns hints as they are drawn. A touch screen gets a button for each one that a tap can do, and no key.
+func forScreen(f *frame.Frame, all []frame.Hint) (shown []frame.Hint) {
+	if !f.Touch {
+		return all
+	}
+	for _, k := range all {
+		if k.Action != "" {
+			shown = append(shown, frame.Hint{Key: "[" + strings.TrimSpace(k.Does+" "+k.Target) + "]", Action: k.Action})
+		}
+	}
+	return shown
 }
 
 // lastKeys returns the keys at the right end of the row. A task does without the key that quits, if all of its own keys fit then.

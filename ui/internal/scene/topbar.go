@@ -145,7 +145,11 @@ func tabLabels(f *frame.Frame, l *frame.Layout) []tabLabel {
 		if p == frame.SpaceTimePage && l.HasFrames && l.Screen.W < wideTabs {
 			name = strings.TrimPrefix(name, "space-")
 		}
-		labels = append(labels, tabLabel{paint.In(paint.Accent, f.Key(keyaction.View(p).Name(), strconv.Itoa(i+1))), paint.Label(" "), paint.Label(name)})
+		key := f.Key(keyaction.View(p).Name(), strconv.Itoa(i+1))
+		if f.Touch { // the tab is its own button
+			key = ""
+		}
+		labels = append(labels, tabLabel{paint.In(paint.Accent, key), paint.Label(" "), paint.Label(name)})
 	}
 	return labels
 }

@@ -421,7 +421,7 @@ func findRemedyForClient(m *screen.Model, id view.NodeID, method string, refusal
 	case errors.As(refusal, new(commandError)):
 		return ""
 	case isCutFromLeader(v, id):
-		return m.F("%s and then h heals the network", m.Keys.Of(keyaction.Faults))
+		return m.F("%s and then %s heals the network", m.Keys.Of(keyaction.Faults), m.Keys.OfHeal())
 	}
 	return cmp.Or(m.Remedy(findObstacle(v, id, method)), m.HowToGoOn(offer.Wait), m.T("let the cluster run on"))
 }
