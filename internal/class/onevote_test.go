@@ -85,7 +85,8 @@ func TestAQuestionOnAStudentsClusterTakesNoVotes(t *testing.T) {
 	c.showStep(anna, 3)
 	anna.Press("a")
 	anna.openStep(2) // the teacher has skipped it
-	c.teacher.Press("A", "enter", "A", "enter")
+	c.teacher.chooseRow("look at the cluster")
+	c.teacher.chooseRow("show this cluster")
 	ben.follow()
 	ben.Press("1")
 	ben.Shows("student 1", "the vote is closed")

@@ -135,7 +135,7 @@ func findMarker(p *program) string {
 // lessonInputs are the keys and lines with which a user moves in a lesson and its history.
 var lessonInputs = []string{
 	" ", " ", " ", " ", "pgdown", "pgdown", "right", "X", "X", "X", "pgup", "backspace", "left", "L down enter", "L end enter", "L esc",
-	"I", "I", "C", "E esc", "P", "@", "1", "3", "6", "{", "}", "S", "u", "a", "a", "A enter", "A enter A enter", "Y esc", "q y",
+	"I", "I", "C", "E esc", "P", "@", "1", "3", "6", "{", "}", "S", "u", "a", "a", "A enter", "A enter A enter", "A down enter", "Y esc", "q y",
 	":solution", ":skip", ":branch main", ":branch task", ":goto newest", ":walk",
 }
 
@@ -309,7 +309,10 @@ func TestNobodyGetsTheStepsThatAStudentsSolutionHasOpened(t *testing.T) {
 	anna.Enter("put k1 done", "settle")
 	anna.Press("X")
 	anna.Shows("Step 2 zq")
-	c.teacher.Press("A", "down", "enter", "A", "enter")
+	c.teacher.chooseRow("look at the cluster")
+	c.teacher.Press("y")
+	c.teacher.chooseRow("show this cluster")
+	c.teacher.Press("y")
 	c.teacher.Shows("student 1, shown to the class", "Solved in")
 	ben.follow()
 	ben.Press("a")
@@ -363,7 +366,8 @@ func TestTheProjectorGetsAStudentsSolutionWithoutTheTextBelowTheTask(t *testing.
 	anna.Press("a")
 	anna.Enter("put k1 done", "settle")
 	anna.Shows("The trick is zq.")
-	c.teacher.Press("A", "down", "enter")
+	c.teacher.chooseRow("look at the cluster")
+	c.teacher.Press("y")
 	if c.teacher.Shows("student 1", "Solved in"); findMarker(c.teacher) != "" {
 		t.Errorf("a secret is in %s", findMarker(c.teacher))
 	}

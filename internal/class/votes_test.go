@@ -60,7 +60,7 @@ func TestTheMenuWarnsThatAShownSolutionCountsAsHelp(t *testing.T) {
 	c := openTaskClass(t)
 	c.student.Press("a")
 	c.student.Enter("campaign 2", "settle", "campaign 3", "settle")
-	c.teacher.Press("A")
+	c.teacher.Press("A", "down")
 	c.teacher.Shows("show everybody the solution", "“saw the solution”")
 }
 

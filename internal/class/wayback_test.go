@@ -53,7 +53,7 @@ func TestTheWayBackIsOnNoOtherScreenAndInNoFile(t *testing.T) {
 	anna.Press("a")
 	anna.Enter("hand-in Anna", "campaign 3", "settle")
 	anna.save()
-	for _, keys := range []string{"A", "n", "esc A down enter", "A enter"} {
+	for _, keys := range []string{"A", "n", "esc A down down enter", "A down enter"} {
 		c.teacher.Press(strings.Fields(keys)...)
 		c.teacher.Lacks(ownCode)
 	}

@@ -101,6 +101,7 @@ type modeTeaching interface {
 	// NoteMoves brings the attempt in Lesson up to date. Update does that too, but one message can run several commands.
 	NoteMoves(m *Model)
 	// PlayMoves repeats the lines of a script in a new attempt at the task, and plays it. student is its author's number, or 0.
+	// It asks first if the lesson withholds its solutions.
 	PlayMoves(m *Model, moves string, student int)
 }
 

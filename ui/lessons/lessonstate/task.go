@@ -48,6 +48,11 @@ func (w *Walk) SolutionsBefore(l Location, branches []session.Branch) (tasks []i
 	return tasks
 }
 
+// HasMovesBefore reports whether the history of a location has a move of the reader's attempt.
+func (w *Walk) HasMovesBefore(l Location, branches []session.Branch) bool {
+	return lastShared(l, w.Attempt.Branch, branches) > w.Attempt.Start
+}
+
 // lastShared returns the last step of a branch that is in the history of a location, 0 for none.
 func lastShared(l Location, branch string, branches []session.Branch) int {
 	for _, b := range slices.Backward(branches) { // a parent is older than its child
