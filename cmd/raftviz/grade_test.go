@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"raftviz/cluster/grade"
+	"raftviz/ui/lessons/journal"
 	"raftviz/walkthrough"
 )
 
@@ -28,7 +29,7 @@ func BenchmarkGrade(b *testing.B) {
 					b.Fatal(err)
 				}
 			}
-			writeAnswers(b, dir, students)
+			writeJournal(b, dir, students)
 			for b.Loop() {
 				table, err := exec.Command("raftviz", "grade", "minority", dir, "--csv").Output()
 				if err != nil || strings.Count(string(table), ",1,1,2,,30,30\n") != students {
@@ -40,16 +41,22 @@ func BenchmarkGrade(b *testing.B) {
 	}
 }
 
-// writeAnswers writes the right answers of each student to 30 questions.
-func writeAnswers(b *testing.B, dir string, students int) {
-	text := "student,place"
-	for step := range 30 {
-		text += fmt.Sprintf(",minority %d: Why? (right: 2)", step+1)
+// writeJournal writes a class in which each student answers 30 questions wrongly, and then rightly.
+func writeJournal(b *testing.B, dir string, students int) {
+	c := journal.NewClass("class")
+	for place := 1; place <= students; place++ {
+		c.Append(journal.Event{Kind: journal.Named, Place: place, Name: fmt.Sprint("student ", place-1)})
 	}
-	for student := range students {
-		text += fmt.Sprintf("\nstudent %d,%d%s", student, student+1, strings.Repeat(",2", 30))
+	for step := 1; step <= 30; step++ {
+		c.Append(journal.Event{Kind: journal.RightAnswer, Lesson: "minority", Step: step, Title: fmt.Sprint("Why ", step), Choice: "2"})
+		for place := 1; place <= students; place++ {
+			for _, choice := range []string{"1", "2"} {
+				c.Append(journal.Event{Kind: journal.Answered, Place: place, Lesson: "minority", Step: step, Choice: choice})
+			}
+		}
 	}
-	if err := os.WriteFile(filepath.Join(dir, "answers.csv"), []byte(text), 0o600); err != nil {
+	file := journal.File{Path: filepath.Join(dir, journal.FileName)}
+	if err := file.CatchUp(c.Events); err != nil {
 		b.Fatal(err)
 	}
 }

@@ -64,33 +64,34 @@ func ParseAnswers(path, text string, e office.Encoding) (Answers, error) {
 	if err != nil {
 		return Answers{}, say.Errorf("%s:%w", path, err)
 	}
-	return answersIn(path, records)
+	return answersIn(path, sheet{records: records})
 }
 
 // AnswersInWorkbook reads an export in the first sheet of an XLSX file. name is its path for the teacher.
 func AnswersInWorkbook(name, path string) (Answers, error) {
-	records, err := readFirstSheet(path)
+	content, err := readFirstSheet(path)
 	if err != nil {
 		return Answers{}, say.Errorf(`it cannot be read as XLSX: %w; save it as "CSV UTF-8"`, err)
 	}
-	return answersIn(name, records)
+	return answersIn(name, content)
 }
 
 // IsWorkbookOfAnswers reports whether a file is XLSX, and has the headings of an export.
 func IsWorkbookOfAnswers(path string) bool {
-	records, _ := readFirstSheet(path)
-	return slices.ContainsFunc(records, func(r record) bool { return AnswersHeadings.MatchString(strings.Join(r.cells, ",")) })
+	content, _ := readFirstSheet(path)
+	return slices.ContainsFunc(content.records, func(r record) bool { return AnswersHeadings.MatchString(strings.Join(r.cells, ",")) })
 }
 
-func readFirstSheet(path string) ([]record, error) {
+func readFirstSheet(path string) (sheet, error) {
 	book, err := office.OpenWorkbook(path)
-	if err != nil || len(book.Sheets) == 0 {
-		return nil, err
+	if err != nil {
+		return sheet{}, err
 	}
-	return recordsInSheet(book, 0)
+	return readSheet(book, 0)
 }
 
-func answersIn(path string, records []record) (Answers, error) {
+func answersIn(path string, content sheet) (Answers, error) {
+	records := content.records
 	isStudent := func(heading string) bool { return strings.HasSuffix(headingOf(heading), "student") } // it can have a garbled byte order mark
 	at := slices.IndexFunc(records, func(r record) bool {
 		return slices.ContainsFunc(r.cells, isStudent) && slices.ContainsFunc(r.cells, questionHeading.MatchString)
@@ -101,7 +102,11 @@ func answersIn(path string, records []record) (Answers, error) {
 	a, headings, rows := Answers{path: path}, records[at], records[at+1:]
 	student, place, key := slices.IndexFunc(headings.cells, isStudent), headings.find("place"), headings.find("key")
 	voters := say.Each(rows, func(r record) voter {
-		return voter{name: strings.TrimPrefix(r.cell(student), "'"), key: r.cell(key), place: r.cell(place), votes: map[int]vote{}}
+		v := voter{name: strings.TrimPrefix(r.cell(student), "'"), key: r.cell(key), place: r.cell(place), votes: map[int]vote{}}
+		if slices.Contains(content.damaged, r.line) {
+			v.doubts = []string{fmt.Sprintf("a cell of row %d is damaged or not computed, and is read as empty", r.line)}
+		}
+		return v
 	})
 	for i, heading := range headings.cells {
 		m := questionHeading.FindStringSubmatch(heading)
@@ -178,7 +183,8 @@ func (a Answers) CompareWith(journals []Journal) string {
 // exportOf returns the export that the server of a class writes. It is empty for a class without answers.
 func exportOf(class *journal.Class) Answers {
 	rows := journal.Score([]*journal.Class{class}, class.Due).Export()
-	export, _ := answersIn("", say.Each(rows, func(cells []string) record { return record{cells: say.Each(cells, cleanCell)} }))
+	records := say.Each(rows, func(cells []string) record { return record{cells: say.Each(cells, cleanCell)} })
+	export, _ := answersIn("", sheet{records: records})
 	return export
 }
 

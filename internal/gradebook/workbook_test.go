@@ -116,3 +116,13 @@ func TestAWrittenTextThatLooksLikeAnEscapeStaysThatText(t *testing.T) {
 		}
 	}
 }
+
+func TestADamagedCellOfAnExportIsADoubtOfItsStudent(t *testing.T) {
+	rows := []record{
+		{line: 1, cells: []string{"student", "week 1: Who? (right: 1)"}}, {line: 2, cells: []string{"Anna", "1"}}, {line: 3, cells: []string{"Ben", ""}},
+	}
+	a, err := answersIn("a.xlsx", sheet{records: rows, damaged: []int{3}})
+	if err != nil || len(a.voters) != 2 || a.voters[0].doubts != nil || len(a.voters[1].doubts) != 1 {
+		t.Errorf("the voters are %v (error: %v)", a.voters, err)
+	}
+}
