@@ -247,7 +247,7 @@ accuracy-raftexample:
 	seq $(EXAMPLE_SEEDS) | xargs -n 1 -P 10 .cache/incidents example .cache/raftexample $(RECORDINGS)/raftexample
 	@.cache/incidents $(SCORE) score .cache/raftviz $$(seq -f '$(RECORDINGS)/raftexample/%.0f' $(EXAMPLE_SEEDS))
 
-# Runs the printed plans of seeded repairs on real etcd, and compares the results with the lab. docs/open.md has them.
+# Runs the printed plans of seeded repairs on real etcd, and compares the results with the lab.
 REPAIRS ?= 6001 6076
 repairs: etcd repairs-combined repairs-forked
 	go build -o .cache/ ./internal/open/tools/repairs

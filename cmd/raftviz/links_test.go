@@ -3,6 +3,7 @@ package main
 import (
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -15,10 +16,39 @@ import (
 // pages returns the documentation for readers, without fenced code blocks, by path.
 func pages(t *testing.T) map[string]string {
 	t.Helper()
+	return readPages(t, "../../*.md", "../../docs/*.md", "../../docs/dev/*.md")
+}
+
+// pagesAndReadmes returns the result of pages, and the README of each folder.
+func pagesAndReadmes(t *testing.T) map[string]string {
+	t.Helper()
+	var readmes []string
+	err := filepath.WalkDir("../..", func(file string, d fs.DirEntry, err error) error {
+		if err != nil {
+			return err
+		}
+		if d.IsDir() && slices.Contains([]string{".git", ".cache", "dist", "node_modules", "released"}, d.Name()) {
+			return filepath.SkipDir
+		}
+		if d.Name() == "README.md" {
+			readmes = append(readmes, file)
+		}
+		return nil
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	all := pages(t)
+	maps.Copy(all, readPages(t, readmes...))
+	return all
+}
+
+func readPages(t *testing.T, patterns ...string) map[string]string {
+	t.Helper()
 	// A block between four backticks can contain others.
 	fenced := []*regexp.Regexp{regexp.MustCompile("(?ms)^ {0,3}````[^`\n]*$.*?^ {0,3}````$"), regexp.MustCompile("(?ms)^ {0,3}```[^`\n]*$.*?^ {0,3}```$")}
 	all := map[string]string{}
-	for _, pattern := range []string{"../../*.md", "../../docs/*.md", "../../docs/dev/*.md"} {
+	for _, pattern := range patterns {
 		files, err := filepath.Glob(pattern)
 		if err != nil || len(files) == 0 {
 			t.Fatalf("%s: %v, %v", pattern, files, err)
@@ -34,10 +64,11 @@ func pages(t *testing.T) map[string]string {
 	return all
 }
 
-// anchors returns the anchors that GitHub gives to the headings of a page.
-func anchors(page string) map[string]bool {
-	all := map[string]bool{}
-	for _, heading := range regexp.MustCompile(`(?m)^#+ (.+)$`).FindAllStringSubmatch(page, -1) {
+// sections returns each heading of a page with the text up to the next one, by the anchor that GitHub gives to it.
+func sections(page string) map[string]string {
+	all, headings := map[string]string{}, regexp.MustCompile(`(?m)^#+ (.+)$`)
+	texts := headings.Split(page, -1)[1:]
+	for n, heading := range headings.FindAllStringSubmatch(page, -1) {
 		name := strings.Map(func(r rune) rune {
 			switch {
 			case r == ' ':
@@ -48,36 +79,46 @@ func anchors(page string) map[string]bool {
 			return -1
 		}, heading[1])
 		anchor := name
-		for i := 1; all[anchor]; i++ {
+		for i := 1; all[anchor] != ""; i++ {
 			anchor = fmt.Sprintf("%s-%d", name, i)
 		}
-		all[anchor] = true
+		all[anchor] = heading[0] + texts[n]
 	}
 	return all
 }
 
-// Links to web sites are not checked.
+// Links to web sites are not checked. A link in a sentence about published results must lead to a figure.
 func TestLinksInTheDocumentationHaveATarget(t *testing.T) {
-	all := pages(t)
-	headings := map[string]map[string]bool{}
+	all := pagesAndReadmes(t)
+	byAnchor := map[string]map[string]string{}
 	for file, text := range all {
-		headings[file] = anchors(text)
+		byAnchor[file] = sections(text)
+		byAnchor[file][""] = text
 	}
 	link := regexp.MustCompile(`\]\(([^)\s]+)\)`)
+	sentenceEnd := regexp.MustCompile(`\. |\n`)
+	citesResult := regexp.MustCompile(`(?i)\bpublished (result|figure|number)|\[(the )?(results?|figures?)\]`)
+	figure := regexp.MustCompile(`\d of \d|\d %|\d (ms|s|MB)\b`)
 	for file, text := range all {
-		for _, found := range link.FindAllStringSubmatch(text, -1) {
-			if strings.Contains(found[1], "://") {
-				continue
-			}
-			path, anchor, _ := strings.Cut(found[1], "#")
-			target := file
-			if path != "" {
-				target = filepath.Join(filepath.Dir(file), path)
-			}
-			if _, err := os.Stat(target); err != nil {
-				t.Errorf("%s links to %s: %v", file, found[1], err)
-			} else if anchor != "" && !headings[target][anchor] {
-				t.Errorf("%s links to %s, which has no such heading", file, found[1])
+		for _, sentence := range sentenceEnd.Split(text, -1) {
+			for _, found := range link.FindAllStringSubmatch(sentence, -1) {
+				if strings.Contains(found[1], "://") {
+					continue
+				}
+				path, anchor, _ := strings.Cut(found[1], "#")
+				target := file
+				if path != "" {
+					target = filepath.Join(filepath.Dir(file), path)
+				}
+				_, err := os.Stat(target)
+				switch section := byAnchor[target][anchor]; {
+				case err != nil:
+					t.Errorf("%s links to %s: %v", file, found[1], err)
+				case anchor != "" && section == "":
+					t.Errorf("%s links to %s, which has no such heading", file, found[1])
+				case citesResult.MatchString(sentence) && !figure.MatchString(section):
+					t.Errorf("%s links to %s for a result, but that text has no figure", file, found[1])
+				}
 			}
 		}
 	}
@@ -118,7 +159,7 @@ func TestPagesNamedOutsideTheDocumentationExist(t *testing.T) {
 		lines := slices.DeleteFunc(strings.Split(string(text), "\n"), func(line string) bool { return !strings.Contains(line, ".md") })
 		for _, found := range path.FindAllStringSubmatch(strings.Join(lines, "\n"), -1) { // the pattern is slow on whole files
 			page, exists := all[filepath.Join("../..", found[1])]
-			if named++; !exists || found[2] != "" && !anchors(page)[found[2]] {
+			if named++; !exists || found[2] != "" && sections(page)[found[2]] == "" {
 				t.Errorf("%s names %s, which does not exist", file, found[0])
 			}
 		}
