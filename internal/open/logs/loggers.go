@@ -14,6 +14,9 @@ var (
 	isLevel   = setOf(levelNames)
 	isPackage = setOf("raft rafthttp etcdserver etcdmain embed mvcc")
 	terminal  = regexp.MustCompile(`^(INFO|WARN|ERRO|FATA)\[\d{4}\] `)
+	oldPD     = regexp.MustCompile(` [\w-]+\.go:\d+: \[(debug|info|warning|error|fatal|panic)\] `)
+	// ofPackage matches a message of etcd's packages in a line of oldPD.
+	ofPackage = regexp.MustCompile(`^[\w/]+: \[(.*?) ?\]?$`)
 	fabric    = regexp.MustCompile(`^(?:([A-Z]{4}) |.{0,5})\[[\w.]+\] \S+ -> (?:([A-Z]{4}) [0-9a-f]{3,} )?`)
 )
 
@@ -118,6 +121,24 @@ func (p *parser) splitPD(e *parsedLine, line, start []byte) bool {
 		}
 	}
 	return false
+}
+
+// splitOldPD splits a line of PD 2: "2019/02/11 08:30:02.101 raft.go:857: [info] …". A message that PD passes on from
+// etcd's logger is in brackets: "log.go:88: [info] rafthttp: […]".
+func (e *parsedLine) splitOldPD(line, start []byte) bool {
+	if index(start, ": [") < 0 { // this is faster than the pattern
+		return false
+	}
+	at := oldPD.FindSubmatchIndex(start)
+	if at == nil {
+		return false
+	}
+	e.prefix, e.text = line[:at[0]], line[at[1]:]
+	e.setLevel(line[at[2]:])
+	if m := ofPackage.FindSubmatch(e.text); m != nil {
+		e.text = m[1]
+	}
+	return true
 }
 
 // splitFabric splits a line of a Fabric orderer: "… UTC 0023 INFO [orderer.consensus.etcdraft] run -> … channel=a node=1".

@@ -106,6 +106,11 @@ var fieldSetters = map[string]func(*evidence.Line, []byte) bool{
 		l.Message = raftpb.MsgVoteResp
 		return string(b) == "vote"
 	},
+	// voted is "voted", which means "cast MsgVote" in etcd 3.0 and older.
+	"voted": func(l *evidence.Line, b []byte) bool {
+		l.Message = raftpb.MsgVote
+		return string(b) == "voted"
+	},
 	// host is an address with a port. Only the address is kept.
 	"host": func(l *evidence.Line, b []byte) bool {
 		text(l).Addresses = string(b[:max(bytes.LastIndexByte(b, ':'), 0)])

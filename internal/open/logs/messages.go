@@ -24,7 +24,7 @@ var messages = []message{
 	{evidence.StartedElection, "{member} is starting a new election at term {term}", ""},
 	{evidence.SentVoteRequest, "{member} [logterm: {logterm}, index: {index}] sent {message} request to {peer} at term {term}", ""},
 	{evidence.GrantedVote, "{member} [logterm: {logterm}, index: {index}, vote: {_}] cast {message} for {peer} [logterm: {_}, index: {_}] at term {term}", ""},
-	{evidence.GrantedVote, "{member} [logterm: {logterm}, index: {index}, vote: {_}] voted for {peer} [logterm: {_}, index: {_}] at term {term}", ""},
+	{evidence.GrantedVote, "{member} [logterm: {logterm}, index: {index}, vote: {_}] {voted} for {peer} [logterm: {_}, index: {_}] at term {term}", ""},
 	{evidence.RejectedVote, "{member} [logterm: {logterm}, index: {index}, vote: {_}] rejected {message} from {peer} [logterm: {_}, index: {_}] at term {term}", ""},
 	{evidence.IgnoredVote, "{member} [logterm: {_}, index: {_}, vote: {_}] ignored {message} from {peer} [logterm: {_}, index: {_}] at term {term}: lease is not expired (remaining ticks: {count})", ""},
 	{evidence.CutVote, "{member} [logterm: {_}, index: {_}, vote: ", ""},

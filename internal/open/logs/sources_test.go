@@ -20,7 +20,7 @@ func TestMessagesAreInTheSources(t *testing.T) {
 		t.Skip("needs -sources")
 	}
 	// These come from older versions, Go, systemd and k3s, or are put together from several strings.
-	elsewhere := regexp.MustCompile(`voted for|msgApp rejection|\[q|apply entries|^read-only|^flag |^invalid |^fatal error|process exited|^Failed to test|^Waiting for other|^forgot to|^rejected connection on|^cluster version of remote|^the running cluster|^/health error;`)
+	elsewhere := regexp.MustCompile(`voted\} for|msgApp rejection|\[q|apply entries|^read-only|^flag |^invalid |^fatal error|process exited|^Failed to test|^Waiting for other|^forgot to|^rejected connection on|^cluster version of remote|^the running cluster|^/health error;`)
 	field, found := regexp.MustCompile(`{[a-z_]+}`), map[message][]string{}
 	for dir := range strings.SplitSeq(*sources, ",") {
 		err := filepath.WalkDir(dir, func(path string, _ fs.DirEntry, err error) error {

@@ -166,7 +166,7 @@ func (p *parser) split(e *parsedLine, line []byte, depth int) {
 	if p.splitField(e, line, depth) || p.splitLogfmt(e, line, start, depth) {
 		return
 	}
-	if e.splitCapnslog(line, start) || e.splitConsole(line, start) || p.splitPD(e, line, start) || e.splitFabric(line, start) {
+	if p.splitTimed(e, line, start) {
 		e.logged, e.timedLogger = true, true
 	} else if brace < 0 || !p.splitRecord(e, line[:brace], line[brace:], depth) {
 		p.splitPlain(e, line, start)
@@ -174,6 +174,14 @@ func (p *parser) split(e *parsedLine, line []byte, depth int) {
 	if after, ok := bytes.CutPrefix(e.text, []byte("panic: ")); ok {
 		e.text, e.level, e.fatal, e.panicked = after, levelError, true, true
 	}
+}
+
+// splitTimed tries the loggers that write a time before each message.
+func (p *parser) splitTimed(e *parsedLine, line, start []byte) bool {
+	if e.splitCapnslog(line, start) || e.splitConsole(line, start) {
+		return true
+	}
+	return e.splitOldPD(line, start) || p.splitPD(e, line, start) || e.splitFabric(line, start)
 }
 
 // fromAWS rewrites a line of "aws logs --output text". Its columns are EVENTS, numbers, perhaps the stream, the message
