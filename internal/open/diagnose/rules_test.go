@@ -269,6 +269,12 @@ var ruleCases = map[string][]struct{ story, want string }{
 		{"c1 0" + restartsRaft + removedC1, ""},
 		{led + "a1 9 removed member | removed-remote-peer-id=c1\n c1 30 starts", ""},
 	},
+	"unnamedLeaders": {
+		{"a1 4 campaigns 2\n a1 4 asks b1 2\n a1 9 campaigns 2\n a1 9 a1 [logterm: 2, index: 50] sent MsgVote request to b1 at term 2", "unknown"},
+		{"a1 4 campaigns 2\n a1 4 asks b1 2\n a1 9 campaigns 2\n a1 9 asks b1 2", ""},
+	},
+	"lateLeaders":   {{"b1 9 b1 [term: 3] ignored a MsgApp message with lower term from c1 [term: 2]", "unknown"}, {led, ""}},
+	"skippedTerms":  {{led + "b1 90 b1 became follower at term 9", "unknown"}, {led + "b1 90 b1 became follower at term 3", ""}},
 	"twinProcesses": {{led + "c1 5 stops\n" + c1Copies, "shared-id c1"}, {led, ""}},
 	"conflictingConfigs": {
 		{"a1 30" + strings.Replace(restartsRaft, "c1", "a1", 1) + "a1 30 a1 switched to configuration voters=(177)\n a1 31 campaigns 2\n c1 30" + startsRaft, "mixed-clusters a1+c1"},

@@ -30,12 +30,14 @@ type Search struct {
 	Life *Life
 	// Lost is the leadership that it knew before, nil for none.
 	Lost *Leadership
-	// Line is the first line. Found is the line with which it learned a leader, or None.
+	// Line is the first line. Found is the line which shows that it has learned a leader, or None.
 	Line, Found int
 	// Elections are the lines with which it started elections.
 	Elections []int
 	// Refusal is the last line about a request that failed for lack of a leader, or None.
 	Refusal int
+	// Growth is set if it shows a leader before the search that no line names.
+	Growth *Growth
 }
 
 // LeaderOf returns the leader that a process knew at a time, 0 for none or unknown. line is the line that says it.
@@ -46,6 +48,9 @@ func (f *Facts) LeaderOf(p *Life, t int64) (leader view.NodeID, line int) {
 		if i := f.First(p.views[:min(len(p.views), linesOfALoss)], evidence.LostLeader, evidence.ChangedLeader, evidence.ElectedLeader); i != None && !p.Begun {
 			return f.formerLeader(i), None
 		}
+		return 0, None
+	}
+	if f.Is(p.views[n-1], evidence.IgnoredVote) { // it has a leader that no line names
 		return 0, None
 	}
 	return f.newLeader(p.views[n-1]), p.views[n-1]
@@ -101,6 +106,13 @@ type belief struct {
 	doubt int
 	// mistaken is the member that it takes for the leader by mistake, 0 for none.
 	mistaken view.NodeID
+	// position is the last line of a search with the position of its last entry. becameFollower is the last line of that
+	// kind, unless a later one shows that it knows no leader. Both can be None.
+	position, becameFollower int
+}
+
+func newBelief(follows *Leadership) belief {
+	return belief{follows: follows, doubt: None, position: None, becameFollower: None}
 }
 
 // findLeaders returns the leaderships and the searches in the order of their first lines.
@@ -108,12 +120,26 @@ func (f *Facts) findLeaders() ([]*Leadership, []*Search) {
 	x := leaderFinder{Facts: f, byTerm: map[termOf]*Leadership{}, beliefs: map[*Life]*belief{}, terms: f.readTerms()}
 	f.withdrawn = f.checkLeaders(x.terms)
 	for _, p := range f.Lives {
-		x.beliefs[p] = &belief{doubt: None}
+		x.beliefs[p] = new(newBelief(nil))
 	}
 	for _, i := range f.All(evidence.BecameLeader, evidence.ElectedLeader, evidence.ChangedLeader, evidence.LostLeader, evidence.SteppedDown,
-		evidence.StartedElection, evidence.HigherTerm, evidence.NoLeader, evidence.DroppedProposal) {
-		x.read(i)
+		evidence.StartedElection, evidence.HigherTerm, evidence.NoLeader, evidence.DroppedProposal, evidence.BecameFollower,
+		evidence.SentVoteRequest, evidence.GrantedVote, evidence.RejectedVote, evidence.IgnoredVote) {
+		switch b := x.beliefs[f.LifeOf(i)]; f.Lines[i].Kind {
+		case evidence.BecameFollower:
+			b.becameFollower = i
+		case evidence.IgnoredVote:
+			x.readLease(b, i)
+		case evidence.SentVoteRequest, evidence.GrantedVote, evidence.RejectedVote:
+			x.readPosition(b, i)
+		case evidence.StartedElection, evidence.NoLeader, evidence.DroppedProposal:
+			x.readRest(b, i)
+			x.read(i)
+		default:
+			x.read(i)
+		}
 	}
+	slices.SortStableFunc(x.searches, func(a, b *Search) int { return cmp.Compare(a.Line, b.Line) })
 	linkTerms(x.leaders)
 	for _, s := range x.searches {
 		if f.noticedFirst(s) {
@@ -135,8 +161,7 @@ func (x *leaderFinder) read(line int) {
 	}
 	leader := x.newLeader(line)
 	if leader == 0 && !p.EndsAt(line) && (b.search == nil || x.Is(line, evidence.SteppedDown)) {
-		b.search = &Search{Span: Span{x.Time(line), x.Time(line)}, Life: p, Lost: b.follows, Line: line, Found: None, Refusal: None}
-		x.searches = append(x.searches, b.search)
+		x.beginSearch(b, line)
 	}
 	if former := x.formerLeader(line); former != 0 {
 		x.lose(b, former, line)
@@ -156,8 +181,13 @@ func (x *leaderFinder) read(line int) {
 		if b.search != nil {
 			b.search.Found = line
 		}
-		*b = belief{follows: x.leadership(leader, x.Lines[line].Term, line), doubt: None}
+		*b = newBelief(x.leadership(leader, x.Lines[line].Term, line))
 	}
+}
+
+func (x *leaderFinder) beginSearch(b *belief, line int) {
+	b.search = &Search{Span: Span{x.Time(line), x.Time(line)}, Life: x.LifeOf(line), Lost: b.follows, Line: line, Found: None, Refusal: None}
+	x.searches = append(x.searches, b.search)
 }
 
 // lose reads a line in which a process gives up a leader.
