@@ -1,6 +1,7 @@
 package act
 
 import (
+	"cmp"
 	"slices"
 
 	"raftviz/cluster/internal/pin"
@@ -59,8 +60,9 @@ func RestartWith(c *sim.Cluster, version view.RaftVersion, id view.NodeID, resta
 	err := restart()
 	if c.Log.Len() == steps { // a mistake changes nothing
 		c.Members.Versions[id] = before
+		return err
 	}
-	return err
+	return cmp.Or(c.Members.SaveVersions(), err)
 }
 
 // StartBehind starts a member for the first time, from a snapshot at index. index must be at most Settings.Index, where

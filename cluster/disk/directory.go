@@ -63,6 +63,8 @@ type marker struct {
 	NoBootstrap bool `json:"noBootstrap,omitempty"`
 	// Draft is set while no later run may start from the files of the nodes: see SetDraft.
 	Draft bool `json:"draft,omitempty"`
+	// Raft has the versions of raft that the nodes ran last, as view.ParseVersions reads them. It is "" for the default.
+	Raft string `json:"raft,omitempty"`
 }
 
 // Contents describes the cluster or node that a data directory belongs to.
@@ -163,9 +165,12 @@ func (d *Directory) readMarker(c Contents) error {
 	if err := json.Unmarshal(data, &d.marker); err != nil {
 		return d.errorf("has a damaged %s: %v", markerName, err)
 	}
+	_, versionErr := view.ParseVersions(d.marker.Raft)
 	switch m := d.marker; {
 	case m.Format != format:
 		return d.errorf("has format %d; this raftviz reads format %d", m.Format, format)
+	case m.Raft != "" && versionErr != nil:
+		return d.errorf("has nodes of raft %q, which this raftviz cannot run; use another directory", m.Raft)
 	case m.Draft: // the last run was killed
 		if err := d.discard(); err != nil {
 			return err
@@ -237,6 +242,22 @@ func (d *Directory) Started() error {
 	m := d.marker
 	m.Started = true
 	return d.writeMarker(m)
+}
+
+// SetVersions records the versions of raft that the nodes run, nil for the default.
+func (d *Directory) SetVersions(versions view.Versions) error {
+	if d.temporary || d.marker.Raft == versions.String() {
+		return nil
+	}
+	m := d.marker
+	m.Raft = versions.String()
+	return d.writeMarker(m)
+}
+
+// Versions returns the last argument of SetVersions, also from an earlier run.
+func (d *Directory) Versions() view.Versions {
+	versions, _ := view.ParseVersions(d.marker.Raft) // readMarker has checked it, and "" gives nil
+	return versions
 }
 
 // OmitBootstrap records that the logs do not begin with entries that list the cluster's first nodes.

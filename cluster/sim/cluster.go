@@ -46,8 +46,11 @@ type Env struct {
 }
 
 // New returns a cluster of raftviz's own nodes in virtual time. The caller can replace or wrap its Mode, its Runner and its
-// Server, and then calls Starter.Start.
+// Server, and then calls Starter.Start. If s names no version of raft, the nodes keep the versions of the last run in d.
 func New(s setting.Settings, d *disk.Directory) *Cluster {
+	if len(s.Raft) == 0 && d != nil {
+		s.Raft = d.Versions()
+	}
 	c := &Cluster{}
 	c.Env = &Env{s, virtualTime{c}, ownNodes{c}, plainRaft{}, d, network.New(s.Seed, s.Delay), pending.New(math.MaxInt)}
 	c.Members = &Members{Env: c.Env, Versions: map[view.NodeID]view.RaftVersion{}}

@@ -141,3 +141,18 @@ func (ms *Members) Version(id view.NodeID) view.RaftVersion {
 	}
 	return ms.Settings.Raft.Of(id)
 }
+
+// SaveVersions writes the version of each node into the data directory, so that the next run keeps it.
+func (ms *Members) SaveVersions() error {
+	var all view.Versions
+	for id := range view.NodeID(view.MaxNodes) {
+		all = append(all, ms.Version(id+1))
+	}
+	for len(all) > 1 && all[len(all)-1] == all[len(all)-2] { // the last version holds for all further nodes
+		all = all[:len(all)-1]
+	}
+	if slices.Equal(all, view.Versions{view.Raft35}) {
+		all = nil
+	}
+	return ms.Dir.SetVersions(all)
+}

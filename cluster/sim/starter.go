@@ -50,6 +50,9 @@ func (st *Starter) Start() (err error) {
 		}
 	}
 	if err == nil {
+		err = st.members.SaveVersions()
+	}
+	if err == nil {
 		err = st.Dir.Started()
 	}
 	if err == nil {
