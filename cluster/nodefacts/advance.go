@@ -40,12 +40,12 @@ func Halt(n *view.Node) *say.Text {
 	return say.New("%v has not called Advance for its last Ready, so raft gives it no new one", n.ID)
 }
 
-// HasDropped reports whether a node's raft has dropped entries that its log still shows: see view.Timing.Dropper.
+// HasDropped reports whether a node's raft has dropped entries or a snapshot: see view.Timing.Dropper.
 func HasDropped(v *view.View) bool { return !v.IsRecorded() && v.Timing.Dropper != 0 }
 
-// SayDropped explains that a log may show entries that raft has dropped. Call it only if HasDropped is true.
+// SayDropped explains that raft may have dropped entries. Call it only if HasDropped is true.
 func SayDropped(v *view.View) *say.Text {
-	return say.New("%v has called Advance before its storage had all of a Ready, so raft may lack entries that the log shows", v.Timing.Dropper)
+	return say.New("%v has called Advance before its storage had all of a Ready, so raft may have dropped entries", v.Timing.Dropper)
 }
 
 // IsExplainable reports whether conclusions from Raft's rules and from the logs hold in a view.

@@ -113,6 +113,8 @@ type Printer struct {
 	Brief bool
 	// Folds prints a run of empty entries as one item. It is for a cluster that has had a fill.
 	Folds bool
+	// Promotes reports whether the entry term/index makes a learner a voter. nil means that this is unknown.
+	Promotes func(term, index, node uint64) bool
 }
 
 // Printed is nil, except in tests that judge what raftviz says. There it is called for each text that is printed, and

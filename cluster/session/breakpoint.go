@@ -144,7 +144,7 @@ func (s *Session) setBreakpoint(a command.Args) (say.Sayer, error) {
 		return s.setPoint(stop.Point)
 	}
 	if stop.Condition == nil {
-		return s.addBreakpoint(onEvent(stop.Event))
+		return s.setEvent(stop.Event)
 	}
 	t := onCondition{stop.Condition}
 	output, err := s.addBreakpoint(t)
@@ -152,6 +152,32 @@ func (s *Session) setBreakpoint(a command.Args) (say.Sayer, error) {
 		return say.Line("%s; %s", doubt, output), nil
 	}
 	return output, err
+}
+
+// setEvent sets a breakpoint at one of command.StopEvents. Its output names the similar events at which it does not stop.
+func (s *Session) setEvent(event string) (say.Sayer, error) {
+	output, err := s.addBreakpoint(onEvent(event))
+	switch number := s.breakpoints.last; {
+	case err != nil:
+		return nil, err
+	case event == command.Commit:
+		return say.Line(`breakpoint %d: commit; it stops when the leader commits, not a follower; for that, try "watch node(%d).commit"`, number, s.anyFollower()), nil
+	case event == command.Election:
+		return say.Line(`breakpoint %d: election; it stops when a node wins, not when it campaigns; for that, try "breakpoint MsgVote"`, number), nil
+	}
+	return output, nil
+}
+
+// anyFollower returns a node that does not lead at the shown step, for an example. It is n1 if there is none.
+func (s *Session) anyFollower() uint64 {
+	if s.current != nil {
+		for _, n := range s.View().Nodes {
+			if n.Role != view.Leader {
+				return uint64(n.ID)
+			}
+		}
+	}
+	return 1
 }
 
 // holdsAlready returns a warning if a condition holds at the shown step, and else nil.

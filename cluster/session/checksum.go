@@ -26,7 +26,7 @@ func stateSum(v *view.View) uint32 {
 // sum returns the checksum of the fields that the layout covers, and of all logs and stores. It is the CRC of a line
 // of JSON.
 func (l *layout) sum(v *view.View) uint32 {
-	covered := v.WithLastSeen()
+	covered := v.WithDropped().WithLastSeen()
 	covered.Violations = nil
 	for _, found := range v.Violations {
 		if found.Property <= lastCoveredProperty {

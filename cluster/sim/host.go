@@ -51,9 +51,10 @@ func (h *Host) Refresh(m *Member) {
 		h.followDisk(m)
 		m.showSpeed()
 	}
-	if m.Node.HasDropped() && !nodefacts.HasDropped(h.log.View()) {
-		h.log.ChangeTiming().Dropper = m.ID
+	if m.Node.HasDropped() {
+		h.followDrops(m)
 	}
+	h.log.NotePromotions(&m.Now)
 	if now := (leadership{m.Now.Term, m.Now.Role == view.Leader}); now != m.leadership {
 		h.clients.abandonReads(m)
 		m.leadership = now
@@ -62,6 +63,14 @@ func (h *Host) Refresh(m *Member) {
 	m.Now.StalledTicks = int32(m.stall.left)
 	m.Removed = m.Removed || m.Now.Removed
 	h.log.Change(&m.Now)
+}
+
+// followDrops records the log of a node whose raft has dropped data.
+func (h *Host) followDrops(m *Member) {
+	h.log.SetRaftLog(m.ID, m.Node.RaftLog())
+	if !nodefacts.HasDropped(h.log.View()) {
+		h.log.ChangeTiming().Dropper = m.ID
+	}
 }
 
 // Work runs the next stage of a node's start or of a Ready, or else gives raft responses, or else takes the next Ready.

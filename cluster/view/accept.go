@@ -24,6 +24,8 @@ type Backlog struct {
 	Reads *WaitingReads
 	// Replay is the result of Node.Replay.
 	Replay *Replay
+	// WithDropped is the result of Node.WithDropped, nil for the node itself.
+	WithDropped *Node `json:"-"`
 }
 
 // backlog returns n.Backlog. If the source lacks it, the result is an estimate from the current Ready, without a size.

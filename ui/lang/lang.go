@@ -29,9 +29,10 @@ import (
 type Language struct {
 	code string
 	// names is nil if no member has a name. It is a pointer so that languages can be compared.
-	names *view.Names
-	brief bool
-	folds bool
+	names      *view.Names
+	brief      bool
+	folds      bool
+	promotions *view.Promotions
 }
 
 // The languages.
@@ -193,9 +194,10 @@ func (l Language) Plural(n int, one, many string) string {
 	return l.F(many, n)
 }
 
-// Folding returns the same language, which prints a run of empty entries as one item if the cluster has had a fill.
-func (l Language) Folding(v *view.View) Language {
-	l.folds = v.HasFill()
+// ForEntriesOf returns the same language for the entries of a cluster. It names the promotions among them, and prints a
+// run of empty entries as one item if the cluster has had a fill.
+func (l Language) ForEntriesOf(v *view.View) Language {
+	l.folds, l.promotions = v.HasFill(), v.Promotions()
 	return l
 }
 
@@ -217,6 +219,9 @@ func (l Language) printer() say.Printer {
 	p := say.Printer{Brief: l.brief, Folds: l.folds}
 	if l.translations() != nil {
 		p.Translate = l.T
+	}
+	if l.promotions != nil {
+		p.Promotes = l.promotions.Has
 	}
 	if l.names != nil {
 		names := *l.names

@@ -103,15 +103,31 @@ func (w Writer) spellChange(e *raftpb.Entry) string {
 	if err != nil || len(cc.AsV2().Changes) == 0 {
 		return w.Data(e)
 	}
-	return w.spellSteps(cc.AsV2().Changes) + transitions[cc.AsV2().Transition]
+	steps := say.Each(cc.AsV2().Changes, func(c raftpb.ConfChangeSingle) changeStep { return changeStep{c, positionOf(e)} })
+	return w.spellSteps(steps) + transitions[cc.AsV2().Transition]
 }
 
-// spellSteps returns the steps of a change. Neighbours of the same type share their verb.
-func (w Writer) spellSteps(steps []raftpb.ConfChangeSingle) string {
+// changeStep is what a membership change does to one node. at is the position of its entry.
+type changeStep struct {
+	raftpb.ConfChangeSingle
+	at raftlog.Position
+}
+
+// verbIn returns the verb of the step. raft has no type of change for a promotion, so only the printer knows of one.
+func (s changeStep) verbIn(p say.Printer) string {
+	if s.Type == raftpb.ConfChangeAddNode && p.Promotes != nil && p.Promotes(s.at.Term, s.at.Index, s.NodeID) {
+		return "promote"
+	}
+	return verbs[s.Type]
+}
+
+// spellSteps returns the steps of a change. Neighbours with the same verb share it.
+func (w Writer) spellSteps(steps []changeStep) string {
 	var parts []string
+	var lastVerb string
 	for i, step := range steps {
-		if i == 0 || step.Type != steps[i-1].Type {
-			parts = append(parts, verbs[step.Type])
+		if verb := w.Say(say.Func(step.verbIn)); i == 0 || verb != lastVerb {
+			parts, lastVerb = append(parts, verb), verb
 		}
 		parts[len(parts)-1] += " " + w.Say(view.NodeID(step.NodeID))
 	}
@@ -122,14 +138,14 @@ func (w Writer) spellSteps(steps []raftpb.ConfChangeSingle) string {
 type change struct {
 	first, last *raftpb.Entry
 	// steps has the step of each entry if there are several.
-	steps []raftpb.ConfChangeSingle
+	steps []changeStep
 }
 
 // decodeSimple returns the change of an entry, if it is for one node and not joint.
-func decodeSimple(e *raftpb.Entry) (step raftpb.ConfChangeSingle, ok bool) {
+func decodeSimple(e *raftpb.Entry) (step changeStep, ok bool) {
 	var cc raftpb.ConfChange
 	ok = e.Type == raftpb.EntryConfChange && cc.Unmarshal(e.Data) == nil
-	return raftpb.ConfChangeSingle{Type: cc.Type, NodeID: cc.NodeID}, ok
+	return changeStep{raftpb.ConfChangeSingle{Type: cc.Type, NodeID: cc.NodeID}, positionOf(e)}, ok
 }
 
 // extend adds an entry to the change if that can stand for it too, and reports whether it has.
@@ -141,7 +157,7 @@ func (c *change) extend(e *raftpb.Entry) bool {
 		return false
 	}
 	if c.steps == nil {
-		c.steps = []raftpb.ConfChangeSingle{last}
+		c.steps = []changeStep{last}
 	}
 	c.last, c.steps = e, append(c.steps, next)
 	return true

@@ -27,6 +27,7 @@ func Print(h *history.Kept, at int, id view.NodeID) say.Sayer {
 	isOfOther := func(r Row) bool { return id != 0 && r.Node != 0 && r.Node != id }
 	folds := foldHeartbeats(slices.DeleteFunc(l.rows, isOfOther))
 	return say.Func(func(p say.Printer) string {
+		p.Promotes = h.Step(at).Promotions().Has
 		shown, from := folds, h.Oldest()
 		if p.Brief && len(folds) > maxBriefRows {
 			shown = folds[len(folds)-maxBriefRows:]

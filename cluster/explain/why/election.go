@@ -221,12 +221,21 @@ func (q *election) formerLeader() view.NodeID {
 	return 0
 }
 
+// isPreVote reports whether the node has only asked for pre-votes. Call it after follow.
+func (q *election) isPreVote() bool {
+	return q.node.Role == view.PreCandidate && q.preWon == 0 && q.role != view.Leader
+}
+
 // sayStart says which node started the election.
 func (q *election) sayStart() {
 	n := q.node
 	r := nodefacts.RequestOf(n, nodefacts.TimingOf(q.v))
 	if n.Role == view.Leader {
 		r.Term = n.Term
+	}
+	if q.isPreVote() {
+		q.Linef("%v started the last pre-vote in %s, to lead term %d", n.ID, q.moment(q.step), r.Term)
+		return
 	}
 	q.Linef("%v started the last election in %s, to lead term %d", n.ID, q.moment(q.step), r.Term)
 }
@@ -386,6 +395,8 @@ func (q *election) tellVotes() {
 			q.Linef("  %v  %s", id, outcome)
 		case q.role == view.Leader:
 			q.Linef("  %v  had not answered when it won", id)
+		case (q.role == view.Follower || q.down) && q.isPreVote():
+			q.Linef("  %v  had not answered when the pre-vote ended", id)
 		case q.role == view.Follower || q.down:
 			q.Linef("  %v  had not answered when the election ended", id)
 		default:
@@ -410,6 +421,8 @@ func (q *election) tellEnd() {
 		q.Linef("%v has lost, because too many voters have refused", id)
 	case q.leader != nil && q.role == view.Candidate && q.leader.Term == q.v.Node(id).Term:
 		q.Linef("%v has lost, because %v has won this term", id, q.leader.ID)
+	case q.isPreVote():
+		q.Linef("%v has not won its pre-vote yet; it needs %s", id, nodefacts.SayMajority(q.v.Node(id).Config))
 	default:
 		q.Linef("%v has not won yet; it needs %s", id, nodefacts.SayMajority(q.v.Node(id).Config))
 	}

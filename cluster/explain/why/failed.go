@@ -98,17 +98,32 @@ func (q *election) tellFailures(failed []*election) {
 			courses, examples = append(courses, c), append(examples, f)
 		}
 	}
-	switch since := q.moment(failed[len(failed)-1].step); len(failed) {
-	case 1:
-		q.Linef("an earlier election has failed:")
-	case len(examples):
-		q.Linef("%d earlier elections have failed since %s:", len(failed), since)
-	default:
-		q.Linef("%d earlier elections have failed since %s; for example:", len(failed), since)
+	if len(failed) == len(examples) {
+		q.Linef("%s:", q.countFailures(failed))
+	} else {
+		q.Linef("%s; for example:", q.countFailures(failed))
 	}
 	for _, f := range slices.Backward(examples) {
 		f.tellFailure()
 	}
+}
+
+// countFailures says how many elections and pre-votes have failed. failed is not empty.
+func (q *election) countFailures(failed []*election) *say.Text {
+	hasPreVote := slices.ContainsFunc(failed, (*election).isPreVote)
+	hasElection := slices.ContainsFunc(failed, func(f *election) bool { return !f.isPreVote() })
+	since := q.moment(failed[len(failed)-1].step)
+	switch {
+	case len(failed) == 1 && hasPreVote:
+		return say.New("an earlier pre-vote has failed")
+	case len(failed) == 1:
+		return say.New("an earlier election has failed")
+	case hasPreVote && hasElection:
+		return say.New("%d earlier elections and pre-votes have failed since %s", len(failed), since)
+	case hasPreVote:
+		return say.New("%d earlier pre-votes have failed since %s", len(failed), since)
+	}
+	return say.New("%d earlier elections have failed since %s", len(failed), since)
 }
 
 func (q *election) course() course {
@@ -176,6 +191,9 @@ func (q *election) voteAtEnd(rd *round, id view.NodeID) *say.Text {
 	if id == q.node.ID {
 		if rd.ownCounted || q.node.Raft == view.Raft35 || recorded(v) {
 			return nil
+		}
+		if rd.isPreVote() {
+			return say.New("had not counted its own pre-vote yet")
 		}
 		return say.New("had not counted its own vote yet")
 	}

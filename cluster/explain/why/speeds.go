@@ -39,6 +39,9 @@ func (q *election) tellLateDisks() {
 		return
 	}
 	text := say.New("the election of %v ended in step %d, while it waited for the slow disk of %s", q.node.ID, q.end, names(ids, say.Word(" and ")))
+	if q.isPreVote() {
+		text = say.New("the pre-vote of %v ended in step %d, while it waited for the slow disk of %s", q.node.ID, q.end, names(ids, say.Word(" and ")))
+	}
 	q.sayRanked(whycause.Root, whycause.Cause{Text: text})
 }
 

@@ -106,8 +106,10 @@ func (rd *round) asks(m *view.Message) bool {
 	return m.From == rd.request.From && m.Type == rd.request.Type && m.Term == rd.request.Term
 }
 
+func (rd *round) isPreVote() bool { return rd.request.Type == raftpb.MsgPreVote }
+
 func (rd *round) answerType() raftpb.MessageType {
-	if rd.request.Type == raftpb.MsgPreVote {
+	if rd.isPreVote() {
 		return raftpb.MsgPreVoteResp
 	}
 	return raftpb.MsgVoteResp
@@ -182,11 +184,15 @@ func (rd *round) outcome(id view.NodeID) *say.Text {
 		return nil
 	case b.refusal != nil && b.ignored:
 		return say.New("gave no answer in step %d: %s", b.received, b.refusal)
+	case b.refusal != nil && rd.isPreVote():
+		return say.New("refused its pre-vote in step %d: %s", b.received, b.refusal)
 	case b.refusal != nil:
 		return say.New("refused its vote in step %d: %s", b.received, b.refusal)
+	case !b.granted && rd.isPreVote():
+		return say.New("did not grant its pre-vote")
 	case !b.granted:
 		return say.New("did not vote for it")
-	case rd.request.Type == raftpb.MsgPreVote:
+	case rd.isPreVote():
 		text = say.New("granted its pre-vote")
 	default:
 		text = say.New("voted for it")
@@ -221,7 +227,12 @@ func (q *question) tallyVotes(n *view.Node) {
 	for _, id := range nodefacts.AllVoters(n.Config) {
 		q.Linef("  %v  %s", id, q.vote(n, id, rd))
 	}
-	if !n.HasOwnSpeed() {
+	if n.HasOwnSpeed() {
+		return
+	}
+	if rd.isPreVote() {
+		q.Linef("this pre-vote times out in %d ticks", nodefacts.TimeoutIn(n))
+	} else {
 		q.Linef("this election times out in %d ticks", nodefacts.TimeoutIn(n))
 	}
 }
@@ -272,8 +283,16 @@ func (q *question) vote(n *view.Node, id view.NodeID, rd *round) *say.Text {
 
 // ownVote says whether raft has counted a candidate's own vote.
 func (q *question) ownVote(n *view.Node, rd *round) *say.Text {
-	if rd.ownCounted || n.Raft == view.Raft35 {
+	isCounted := rd.ownCounted || n.Raft == view.Raft35
+	switch {
+	case isCounted && rd.isPreVote():
+		return say.New("grants itself a pre-vote")
+	case isCounted:
 		return say.New("votes for itself")
+	case rd.isPreVote() && n.Threads != nil:
+		return q.untilSaved(n, say.New("grants itself a pre-vote, but raft counts it only when the append thread has responded"))
+	case rd.isPreVote():
+		return q.untilAdvance(n, say.New("grants itself a pre-vote, but raft counts it only in Advance"))
 	}
 	if n.Threads != nil {
 		return q.untilSaved(n, say.New("votes for itself, but raft counts this vote only when the append thread has saved it"))

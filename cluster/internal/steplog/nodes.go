@@ -28,6 +28,35 @@ func (r *Recorder) nodesNow() []*view.Node {
 	return nodes
 }
 
+// SetRaftLog makes the steps show another log for a node that is up, nil for its own: see node.RaftLog. The checks still
+// get its own log, so a saved session has the same violations, and with them the same steps.
+func (r *Recorder) SetRaftLog(id view.NodeID, log *view.Log) {
+	if r.raftLogs == nil {
+		r.raftLogs, r.shown = map[view.NodeID]*view.Log{}, map[view.NodeID]*view.Node{}
+	}
+	r.raftLogs[id] = log
+}
+
+// withRaftLogs returns the nodes with the logs of SetRaftLog. As in nodesNow, a node that did not change stays the same.
+func (r *Recorder) withRaftLogs(nodes []*view.Node) []*view.Node {
+	if r.raftLogs == nil {
+		return nodes
+	}
+	nodes = slab.Keep(&r.slabs.nodeLists, nodes)
+	for i, n := range nodes {
+		log, shown := r.raftLogs[n.ID], r.shown[n.ID]
+		if log == nil || !n.Up {
+			delete(r.raftLogs, n.ID)
+			continue
+		}
+		if shown == nil || shown.WithDropped() != n || shown.Log != log {
+			r.shown[n.ID] = n.WithRaftLog(log)
+		}
+		nodes[i] = r.shown[n.ID]
+	}
+	return nodes
+}
+
 func byID(n *view.Node, id view.NodeID) int { return cmp.Compare(n.ID, id) }
 
 // slabs allocates the values to which recorded steps point.

@@ -40,8 +40,11 @@ type Recorder struct {
 	changed []*view.Node
 	// nodes are the nodes of the last step. Steps share the slice.
 	nodes []*view.Node
-	slabs slabs
-	large largeSteps
+	// raftLogs has the arguments of SetRaftLog, and shown the nodes that the last step has got for them.
+	raftLogs map[view.NodeID]*view.Log
+	shown    map[view.NodeID]*view.Node
+	slabs    slabs
+	large    largeSteps
 	// violations are all violations so far. Steps share the slice.
 	violations []*view.Violation
 	committed  view.Committed
@@ -113,6 +116,7 @@ func (r *Recorder) Record(s *view.Step, ticked view.NodeID) (*view.Violation, er
 	r.noteAnswers(&s.View)
 	s.Timing = r.timingOf(s, ticked)
 	found := r.check(s)
+	s.Nodes = r.withRaftLogs(s.Nodes)
 	s.Events, s.Violations = slab.Keep(&r.slabs.events, r.Events), r.violations
 	if r.Charge != nil {
 		r.Charge(duplicatedBytes(s))

@@ -8,6 +8,13 @@ func (r *Recorder) ChangeTiming() *view.Timing {
 	return r.timing
 }
 
+// NotePromotions adds the promotions that a node has not applied yet to the Timing.
+func (r *Recorder) NotePromotions(n *view.Node) {
+	if all := r.timing.Promotions.With(n); all != r.timing.Promotions {
+		r.ChangeTiming().Promotions = all
+	}
+}
+
 // timingOf returns the Timing of the current step.
 func (r *Recorder) timingOf(s *view.Step, ticked view.NodeID) *view.Timing {
 	timing := r.timingAfter(ticked)

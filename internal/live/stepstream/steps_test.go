@@ -104,6 +104,42 @@ func TestDecodedStepsEqualTheEncodedOnes(t *testing.T) {
 	}
 }
 
+func TestPromotionsAndDroppedEntriesCanBeDecoded(t *testing.T) {
+	l, err := cluster.New(setting.Defaults(), t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer l.Close()
+	const script = "settle; campaign 1; settle; add 4 learner; run 3; loop 2 save-wal send publish advance; promote 4; run 3; put x 1; run 3"
+	for _, line := range labtest.Lines(script) {
+		c, err := (&command.Parser{View: l.View()}).Parse(line)
+		if err == nil {
+			_, err = c.Do(l)
+		}
+		if err != nil {
+			t.Fatalf("%s: %v", line, err)
+		}
+	}
+	var stream bytes.Buffer
+	e, d, hasDropped := NewEncoder(&stream), NewDecoder(&stream), false
+	for i := range l.Len() {
+		if err := e.Encode(l.Step(i)); err != nil {
+			t.Fatal(err)
+		}
+		s, _, err := d.Decode()
+		if err != nil {
+			t.Fatalf("step %d: %v", i, err)
+		}
+		if d := difference(reflect.ValueOf(s), reflect.ValueOf(l.Step(i)), "step"); d != "" {
+			t.Fatalf("step %d: %s", i, d)
+		}
+		hasDropped = hasDropped || s.Nodes[1].WithDropped() != s.Nodes[1]
+	}
+	if !hasDropped || l.View().Promotions() == nil {
+		t.Error("the steps lack a dropped entry or a promotion")
+	}
+}
+
 func TestAStorageThatIsLongerThanTheLogCanBeDecoded(t *testing.T) {
 	l, err := cluster.New(setting.Defaults(), t.TempDir())
 	if err != nil {

@@ -50,7 +50,7 @@ func (p *player) play(line string) outcome {
 	for lab := p.session.Lab(); lab != nil && p.described < lab.Len(); p.described++ {
 		var before *view.View
 		if p.described > 0 {
-			before = &lab.Step(p.described - 1).View
+			before = new(asSaved(lab.Step(p.described - 1).View))
 		}
 		o.Steps = append(o.Steps, p.describe(before, *lab.Step(p.described)))
 	}
@@ -78,12 +78,21 @@ func (p *player) runAsSaved(line string) error {
 	return err
 }
 
+// asSaved returns a view with the logs that the checksum of a saved session covers. In 0.17.0, each view has these.
+func asSaved(v view.View) view.View {
+	if newer, ok := any(v).(interface{ WithDropped() view.View }); ok {
+		return newer.WithDropped()
+	}
+	return v
+}
+
 // describe returns the JSON of a step, without what a release may change.
 func (p *player) describe(before *view.View, s view.Step) []byte {
 	s.Events = slices.DeleteFunc(slices.Clone(s.Events), func(e view.Event) bool {
 		isVerdict := e.Kind == view.Violated || e.Kind == view.Breached
 		return isVerdict || int(e.Kind) >= p.EventKinds
 	})
+	s.View = asSaved(s.View)
 	d := step{Step: record.StepOf(before, &s, "")}
 	for i := range d.Events {
 		d.Events[i].Text = p.reduceText(d.Events[i].Text)

@@ -8,7 +8,7 @@ import (
 
 // This file judges what raftviz says after raft has dropped entries that a node's storage lacked.
 
-const droppedFormat = "%v has called Advance before its storage had all of a Ready, so raft may lack entries that the log shows"
+const droppedFormat = "%v has called Advance before its storage had all of a Ready, so raft may have dropped entries"
 
 // advancedEarly checks that the node in argument 0 has had a Ready whose loop did not store its entries or its snapshot before
 // Advance, and has called Advance since.

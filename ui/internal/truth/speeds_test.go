@@ -128,11 +128,12 @@ func speedCaptionChecks() checks {
 	}
 }
 
-// endedInFsync checks that the campaign of node 0 has ended in step 1, while the nodes in argument 2 were in an fsync.
-func endedInFsync(s *statement) bool {
-	before := s.rewound(s.int(1) - 1)
-	role := before.v.Node(s.nodeID(0)).Role
-	return (role == view.Candidate || role == view.PreCandidate) && s.step(s.int(1)).Node == s.nodeID(0) && every(s.nodeIDs(2), before.isInFsync)
+// endedInFsyncAs checks that the campaign of node 0 has ended in step 1, while the nodes in argument 2 were in an fsync.
+func endedInFsyncAs(role view.Role) func(s *statement) bool {
+	return func(s *statement) bool {
+		before := s.rewound(s.int(1) - 1)
+		return before.v.Node(s.nodeID(0)).Role == role && s.step(s.int(1)).Node == s.nodeID(0) && every(s.nodeIDs(2), before.isInFsync)
+	}
 }
 
 // tookClusterTicks checks that the cluster's ticks in argument 1 have contained the candidate's own ticks in the sentence before.

@@ -308,7 +308,7 @@ func configEventChecks() checks {
 			isEmpty := e.Term == term && e.Type == raftpb.EntryNormal && len(e.Data) == 0
 			hasError := count(s.step(s.at).Events, func(e view.Event) bool { return e.Kind == view.Refused }) > 1
 			isNew := index == s.former(s.id).Log.Last()+1
-			if s.v.Timing.Dropper != 0 { // the former log can show entries that raft lacked
+			if s.v.Timing.Dropper != 0 { // the event can be about entries that raft has dropped
 				isNew = index == s.node(0).Log.Last()
 			}
 			return isEmpty && isNew && !hasError

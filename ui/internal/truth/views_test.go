@@ -50,7 +50,7 @@ func TestViewsThreeToNineHideNothingSilently(t *testing.T) {
 
 func checkView(t *testing.T, name string, f *frame.Frame) {
 	f.Ring = true
-	for _, in := range []lang.Language{f.Language, lang.Chinese.Naming(f.View()).Folding(f.View()).Brief(true)} {
+	for _, in := range []lang.Language{f.Language, lang.Chinese.Naming(f.View()).ForEntriesOf(f.View()).Brief(true)} {
 		f.Language, f.Texts, f.Memo = in, nil, nil
 		for _, size := range [][2]int{{80, 24}, {120, 35}, {200, 50}} {
 			g := drawInto(f, size[0], size[1])

@@ -11,10 +11,11 @@ import (
 )
 
 const (
-	startedFormat = "%v started the last election in %s, to lead term %d"
-	asksFormat    = "%v asks for votes at term %d; it needs %s"
-	preAsksFormat = "%v asks whether it could win term %d (PreVote); it needs %s"
-	preWonFormat  = "a quorum granted its pre-vote by %s; then it asked for votes"
+	startedFormat    = "%v started the last election in %s, to lead term %d"
+	preStartedFormat = "%v started the last pre-vote in %s, to lead term %d"
+	asksFormat       = "%v asks for votes at term %d; it needs %s"
+	preAsksFormat    = "%v asks whether it could win term %d (PreVote); it needs %s"
+	preWonFormat     = "a quorum granted its pre-vote by %s; then it asked for votes"
 )
 
 // request is the request for votes that an answer speaks of.
@@ -26,10 +27,10 @@ type request struct {
 
 // heading returns the sentence that names the candidate. Only the cause of an election comes before it.
 func (s *statement) heading() *statement {
-	if heading := s.after(startedFormat, asksFormat, preAsksFormat, failedFormat, preFailedFormat); heading != nil {
+	if heading := s.after(startedFormat, preStartedFormat, asksFormat, preAsksFormat, failedFormat, preFailedFormat); heading != nil {
 		return heading
 	}
-	return s.later[slices.IndexFunc(s.later, func(other *statement) bool { return other.format == startedFormat })]
+	return s.later[slices.IndexFunc(s.later, func(other *statement) bool { return other.format == startedFormat || other.format == preStartedFormat })]
 }
 
 // request returns the request of the nearest heading.
@@ -96,12 +97,34 @@ func (s *statement) wasLost(i int, matches func(*view.Message) bool) bool {
 // refuses returns the check of a reason for which the voter of a row has refused its vote.
 func refuses(holds func(s *statement, voter *view.Node) bool) check {
 	return general("raft.Step: inLease, canVote and isUpToDate", func(s *statement) bool {
-		step := s.step(s.within("refused its vote in step %d: %s", "gave no answer in step %d: %s").int(0))
+		step := s.step(s.within("refused its vote in step %d: %s", "refused its pre-vote in step %d: %s", "gave no answer in step %d: %s").int(0))
 		return holds(s, s.before(step, s.rowNode()))
 	})
 }
 
+// ofKind returns a condition that also demands a kind of request.
+func ofKind(kind raftpb.MessageType, holds func(s *statement) bool) func(s *statement) bool {
+	return func(s *statement) bool { return s.request().kind == kind && holds(s) }
+}
+
+// hasAskedForVotes reports whether a node has been a candidate or the leader in the election that it began in a step.
+func (s *statement) hasAskedForVotes(id view.NodeID, began int) bool {
+	last := s.at
+	end := s.endOfCandidacy(id, began)
+	if end != nil && !s.hasFailed(id, began) {
+		return true
+	}
+	if end != nil {
+		last = end.Step - 1
+	}
+	return s.anyStep(began, last, func(step *view.Step) bool {
+		role := step.View.Node(id).Role
+		return role == view.Candidate || role == view.Leader
+	})
+}
+
 func whyVoteChecks() checks {
+	const vote, preVote = raftpb.MsgVote, raftpb.MsgPreVote
 	needs := func(role view.Role, ahead uint64) check {
 		return fact(func(s *statement) bool {
 			n := s.node(0)
@@ -113,31 +136,36 @@ func whyVoteChecks() checks {
 			return s.request().kind == kind && slices.ContainsFunc(s.receipts(s.rowNode(), s.at), casts)
 		})
 	}
-	ownVote := func(isCounted bool) check {
-		return general("raft.campaign", func(s *statement) bool {
+	ownVote := func(kind raftpb.MessageType, isCounted bool) check {
+		return general("raft.campaign", ofKind(kind, func(s *statement) bool {
 			id := s.rowNode()
 			return id == s.request().from && slices.Contains(s.votesInRaftsLog(id), id) == isCounted
-		})
+		}))
 	}
-	declined := func(isAnswered bool) check {
-		return fact(func(s *statement) bool {
+	declined := func(isAnswered bool) func(s *statement) bool {
+		return func(s *statement) bool {
 			step := s.step(s.int(0))
 			return slices.Contains(s.receipts(s.rowNode(), s.at), step) && declines(step) && sendsRefusal(step) == isAnswered
-		})
+		}
 	}
+	rejected := func(s *statement) bool {
+		e, _ := s.lastEvent(func(e *view.Event) bool {
+			m := e.Message()
+			return e.Kind == view.Delivered && m.From == s.rowNode() && m.To == s.request().from && m.Reject
+		})
+		return e != nil
+	}
+	timesOut := func(s *statement) bool { return ticksToTimeout(s.v.Node(s.request().from)) == s.int(0) }
 	return checks{
 		asksFormat: needs(view.Candidate, 0), preAsksFormat: needs(view.PreCandidate, 1),
-		"votes for itself": ownVote(true), "votes for itself, but raft 3.7 counts this vote only in Advance, after the save": ownVote(false),
-		"votes for itself, but raft counts this vote only when the append thread has saved it": ownVote(false),
+		"votes for itself": ownVote(vote, true), "votes for itself, but raft 3.7 counts this vote only in Advance, after the save": ownVote(vote, false),
+		"votes for itself, but raft counts this vote only when the append thread has saved it": ownVote(vote, false),
 		"voted for it": granted(raftpb.MsgVote), "granted its pre-vote": granted(raftpb.MsgPreVote),
-		"refused its vote in step %d: %s": declined(true), "gave no answer in step %d: %s": declined(false),
-		"did not vote for it": fact(func(s *statement) bool {
-			e, _ := s.lastEvent(func(e *view.Event) bool {
-				m := e.Message()
-				return e.Kind == view.Delivered && m.From == s.rowNode() && m.To == s.request().from && m.Reject
-			})
-			return e != nil
-		}),
+		"grants itself a pre-vote": ownVote(preVote, true), "grants itself a pre-vote, but raft counts it only in Advance": ownVote(preVote, false),
+		"grants itself a pre-vote, but raft counts it only when the append thread has responded": ownVote(preVote, false),
+		"refused its vote in step %d: %s": fact(ofKind(vote, declined(true))), "refused its pre-vote in step %d: %s": fact(ofKind(preVote, declined(true))),
+		"gave no answer in step %d: %s": fact(declined(false)),
+		"did not vote for it":           fact(ofKind(vote, rejected)), "did not grant its pre-vote": fact(ofKind(preVote, rejected)),
 		"did not get the request: %s": fact(func(s *statement) bool {
 			return s.wasLost(0, func(m *view.Message) bool { return s.request().is(m) && m.To == s.rowNode() }) && s.unanswered(s.rowNode())
 		}),
@@ -152,7 +180,8 @@ func whyVoteChecks() checks {
 		"is down":                             fact(func(s *statement) bool { return !s.v.Node(s.rowNode()).Up }),
 		"is down: %s":                         fact(func(s *statement) bool { return s.v.Node(s.rowNode()).FailureText().String() == s.text(0) }),
 		"was removed, and has stopped":        fact(func(s *statement) bool { n := s.v.Node(s.rowNode()); return n.Removed && !n.Up }),
-		"this election times out in %d ticks": fact(func(s *statement) bool { return ticksToTimeout(s.v.Node(s.request().from)) == s.int(0) }),
+		"this election times out in %d ticks": fact(ofKind(vote, timesOut)),
+		"this pre-vote times out in %d ticks": fact(ofKind(preVote, timesOut)),
 	}
 }
 
@@ -291,7 +320,12 @@ func whyElectionChecks() checks {
 	}
 	return checks{
 		"no node has asked for votes in the steps that are kept": fact(func(s *statement) bool { e, _ := s.lastEvent(startsElection); return e == nil }),
-		startedFormat: fact(startedLast),
+		startedFormat:    fact(func(s *statement) bool { return startedLast(s) && s.hasAskedForVotes(s.nodeID(0), s.stepAt(1).Step) }),
+		preStartedFormat: fact(func(s *statement) bool { return startedLast(s) && !s.hasAskedForVotes(s.nodeID(0), s.stepAt(1).Step) }),
+		"  %v  had not answered when the pre-vote ended": unanswered,
+		"%v has not won its pre-vote yet; it needs %s": fact(func(s *statement) bool {
+			return s.node(0).Role == view.PreCandidate && majorityOf(s.node(0).Config) == s.text(1)
+		}),
 		`the command "campaign %d" was the cause`: fact(func(s *statement) bool {
 			return strings.HasSuffix(s.lab.CommandText(int(s.election().Command)), fmt.Sprintf("campaign %d", s.nodeID(0)))
 		}),
@@ -418,7 +452,8 @@ func whyUnsentChecks() checks {
 		"the clock of %v ran at %d%% of the usual speed": fact(func(s *statement) bool {
 			return s.run.moment(s.election().Step).clockOf(s.nodeID(0)) == s.int(1)
 		}),
-		"the election of %v ended in step %d, while it waited for the slow disk of %s": fact(endedInFsync),
+		"the election of %v ended in step %d, while it waited for the slow disk of %s": fact(endedInFsyncAs(view.Candidate)),
+		"the pre-vote of %v ended in step %d, while it waited for the slow disk of %s": fact(endedInFsyncAs(view.PreCandidate)),
 		"%s; with its clock and disk, that took %d ticks of the cluster":               fact(tookClusterTicks),
 		"%v had spent %d ticks of it in the fsyncs of trigger-snapshot":                fact(spentInSnapshot),
 		"%v had missed %d ticks of the election timeout: %s": fact(func(s *statement) bool {

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
 	"raftviz/cluster/view"
 )
 
@@ -51,10 +53,19 @@ func (s *statement) hasFailed(id view.NodeID, began int) bool {
 }
 
 func whyFailedChecks() checks {
-	counts := fact(func(s *statement) bool {
-		steps := s.failedStarts()
-		return len(steps) == s.int(0) && slices.Min(steps) == s.stepAt(1).View.Step
-	})
+	hasKinds := func(s *statement, elections, preVotes bool) bool {
+		isElection := func(at int) bool { return s.hasAskedForVotes(s.step(at).Node, at) }
+		return slices.ContainsFunc(s.failedStarts(), isElection) == elections && !every(s.failedStarts(), isElection) == preVotes
+	}
+	one := func(isElection bool) check {
+		return fact(func(s *statement) bool { return len(s.failedStarts()) == 1 && hasKinds(s, isElection, !isElection) })
+	}
+	counts := func(elections, preVotes bool) check {
+		return fact(func(s *statement) bool {
+			steps := s.failedStarts()
+			return len(steps) == s.int(0) && slices.Min(steps) == s.stepAt(1).View.Step && hasKinds(s, elections, preVotes)
+		})
+	}
 	asked := func(role view.Role, ahead uint64) check {
 		return fact(func(s *statement) bool {
 			step := s.stepAt(1)
@@ -75,8 +86,9 @@ func whyFailedChecks() checks {
 		})
 	}
 	return checks{
-		"an earlier election has failed:":            fact(func(s *statement) bool { return len(s.failedStarts()) == 1 }),
-		"%d earlier elections have failed since %s:": counts, "%d earlier elections have failed since %s; for example:": counts,
+		"an earlier election has failed": one(true), "an earlier pre-vote has failed": one(false),
+		"%d earlier elections have failed since %s": counts(true, false), "%d earlier pre-votes have failed since %s": counts(false, true),
+		"%d earlier elections and pre-votes have failed since %s": counts(true, true),
 		failedFormat: asked(view.Candidate, 0), preFailedFormat: asked(view.PreCandidate, 1),
 		"it went down in step %d":               ended(func(_ *statement, _ *view.Step, n *view.Node) bool { return !n.Up }),
 		"its election timeout ended in step %d": restarted(true), "it was told to campaign again in step %d": restarted(false),
@@ -89,7 +101,7 @@ func whyFailedChecks() checks {
 			v := s.beforeFailure().v
 			return won == nil && every(s.nodeIDs(1), func(id view.NodeID) bool { return v.Node(id).Vote == id && v.Node(id).Term == s.number(0) })
 		}),
-	}.and(elsewhere("it became a follower in step %d"))
+	}.and(elsewhere("it became a follower in step %d"), wording("%s:", "%s; for example:"))
 }
 
 // lateMessage returns the message with a number, which must have been in flight when the election failed.
@@ -127,10 +139,12 @@ func (s *statement) sentAnswer(from, to int) bool {
 }
 
 func whyMissedVoteChecks() checks {
+	isUncounted := func(s *statement) bool {
+		return !slices.Contains(s.beforeFailure().votesInRaftsLog(s.rowNode()), s.rowNode())
+	}
 	return checks{
-		"had not counted its own vote yet": fact(func(s *statement) bool {
-			return !slices.Contains(s.beforeFailure().votesInRaftsLog(s.rowNode()), s.rowNode())
-		}),
+		"had not counted its own vote yet":            fact(ofKind(raftpb.MsgVote, isUncounted)),
+		"had not counted its own pre-vote yet":        fact(ofKind(raftpb.MsgPreVote, isUncounted)),
 		"had not received the request":                fact(func(s *statement) bool { return s.unanswered(s.rowNode()) }),
 		"%s, but had not sent its answer":             fact((*statement).sentNoAnswer),
 		"%s, but went down before it sent its answer": fact((*statement).diedWithAnswer),

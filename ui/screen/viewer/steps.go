@@ -96,7 +96,7 @@ func (v *Viewer) Grow(lab *cluster.Lab, steps int) {
 		}
 		v.seenUpTo = 0
 	}
-	*v.language = v.language.Folding(lab.View())
+	*v.language = v.language.ForEntriesOf(lab.View())
 	v.trace.len, v.trace.kept = steps, lab.Kept()
 	if v.trace.oldest = v.trace.kept.Oldest(); v.trace.oldest >= steps {
 		v.trace.len = v.trace.kept.Len() // the lab has dropped all of these steps

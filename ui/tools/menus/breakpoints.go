@@ -155,7 +155,7 @@ func generalStopItems(m *screen.Model) []screen.Item {
 	items := []screen.Item{
 		{Does: m.T("in the whole cluster"), IsHeading: true},
 		{Key: "e", Does: m.T("pause when a leader is elected"), Line: "breakpoint " + command.Election},
-		{Key: "c", Does: m.T("pause when entries are committed"), Line: "breakpoint " + command.Commit},
+		{Key: "c", Does: m.T("pause when the leader commits"), Line: "breakpoint " + command.Commit},
 		{Key: "a", Does: m.T("pause when a client is answered"), Line: "breakpoint " + command.Acknowledgement},
 		{Key: "n", Does: m.T("pause when a node refuses a MsgApp"), Line: "breakpoint " + screen.RefusedAppend},
 		{Key: "m", Does: m.T("pause at a message, field or stage") + " …", Act: openNamedStops},

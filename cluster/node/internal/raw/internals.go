@@ -18,6 +18,8 @@ type Internals struct {
 	Transferee       *uint64
 	PendingConfIndex *uint64
 	UncommittedSize  *uint64
+	// UnstableOffset is the index of the first unstable entry. It is nil in a Mirror.
+	UnstableOffset *uint64
 	// Applied is the last index that Advance has reported as applied. MaxCommittedBytes limits CommittedEntries.
 	Applied, MaxCommittedBytes *uint64
 }
@@ -44,6 +46,7 @@ func (s structs) reveal(maxCommitted string) Internals {
 		Transferee:                pointer[uint64](s.raft, "leadTransferee"),
 		PendingConfIndex:          pointer[uint64](s.raft, "pendingConfIndex"),
 		UncommittedSize:           pointer[uint64](s.raft, "uncommittedSize"),
+		UnstableOffset:            pointer[uint64](s.unstable, "offset"),
 		Applied:                   pointer[uint64](s.log, "applied"),
 		MaxCommittedBytes:         pointer[uint64](s.log, maxCommitted),
 	}
