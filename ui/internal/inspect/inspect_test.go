@@ -93,6 +93,22 @@ func TestAnOverwrittenPutIsDescribed(t *testing.T) {
 	check(t, Describe(f, frame.Item{Kind: frame.Operation, Step: f.Summary.Operations[1].Asked}), narrow)
 }
 
+func TestTheDiskOfANodeSaysWhatIsNotOnDisk(t *testing.T) {
+	const led = "settle; campaign 1; settle; "
+	for commands, want := range map[string]string{
+		led + "put x 1; settle":                        "commit: 5 in the buffer, 4 on disk",
+		led + "violate no-fsync; put x 1; settle":      "last: 5 in the OS cache, 4 on disk",
+		"settle; violate no-fsync; campaign 1; settle": "vote: n1 in the OS cache, none on disk",
+		led + "put x 1; settle; stop 2":                "",
+	} {
+		f := frametest.Of(t, frame.ClusterPage, labtest.Lines(commands)...)
+		text := strings.Join(strings.Fields(Describe(f, item(frame.Node, 2, 0)).Text()), " ")
+		if !strings.Contains(text, want) || want == "" && strings.Contains(text, ", 4 on disk") {
+			t.Errorf("%s: want %q in: %s", commands, want, text)
+		}
+	}
+}
+
 func TestFilesAreDescribed(t *testing.T) {
 	f := frametest.Files(t, 1, append(story, "snapshot 1", "put z 4")...)
 	l := f.Disk.Listing

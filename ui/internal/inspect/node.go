@@ -49,11 +49,41 @@ func describeNode(f *frame.Frame, item frame.Item) *Description {
 	if n.Unknown.Has(view.FactDisk) {
 		return d
 	}
-	d.add(fieldsOf("disk", whole.Disk))
+	d.add(withDurability(fieldsOf("disk", whole.Disk), n))
 	if !n.Unobserved() {
 		d.see = []string{fmt.Sprintf("show node %d", n.ID), fmt.Sprintf("show disk %d", n.ID)}
 	}
 	return d
+}
+
+// withDurability adds to the fields of a node's disk where a value is, if it was written but is not on disk.
+func withDurability(disk group, n *view.Node) group {
+	if !n.Up || n.Disk.Killed == nil || n.Remains(true).Damaged {
+		return disk
+	}
+	set := func(name string, written, killed, powerLost any) {
+		switch {
+		case written != killed:
+			disk.set(name, say.New("%v in the buffer, %v on disk", written, powerLost))
+		case written != powerLost:
+			disk.set(name, say.New("%v in the OS cache, %v on disk", written, powerLost))
+		}
+	}
+	d, killed, powerLost := n.Disk, n.Remains(false), n.Remains(true)
+	if d.Last > d.Snapshot { // a snapshot's file is on disk, also while a restart would ignore it
+		set("last", d.Last, killed.Last, powerLost.Last)
+	}
+	set("term", d.Term, killed.Term, powerLost.Term)
+	set("vote", nodeOrNone(d.Vote), nodeOrNone(killed.Vote), nodeOrNone(powerLost.Vote))
+	set("commit", d.Commit, killed.Commit, powerLost.Commit)
+	return disk
+}
+
+func nodeOrNone(id view.NodeID) any {
+	if id == 0 {
+		return say.Word("none")
+	}
+	return id
 }
 
 // paperState has the fields of a node that figure 2 of the Raft paper has, in its order and with its names. The leader's
@@ -88,12 +118,6 @@ func recorded(n *view.Node) group {
 		}
 		g.add(name, value, terms...)
 	}
-	id := func(id view.NodeID) any {
-		if id == 0 {
-			return say.Word("none")
-		}
-		return id
-	}
 	log := any(say.New("%d to %d", n.Log.First(), n.Log.Last()))
 	if n.Log.Last() == 0 {
 		log = say.Word("empty")
@@ -101,8 +125,8 @@ func recorded(n *view.Node) group {
 	add("raft ID", 0, fmt.Sprintf("%x", uint64(n.ID)))
 	add("term", view.FactTerm, n.Term, "Term")
 	add("role", view.FactRole|view.FactUp, n.Role, "RaftState")
-	add("vote", view.FactTerm, id(n.Vote), "Vote")
-	add("leader", view.FactRole, id(n.Lead), "Lead")
+	add("vote", view.FactTerm, nodeOrNone(n.Vote), "Vote")
+	add("leader", view.FactRole, nodeOrNone(n.Lead), "Lead")
 	add("entries", view.FactLog, log)
 	add("commit", view.FactCommit, n.Commit, "Commit")
 	add("applied", view.FactApplied, n.Applied, "Applied")

@@ -20,7 +20,7 @@ func init() {
 	speakers = append(speakers, &speaker{
 		name: "pane of the inspector", source: []string{"ui/internal/inspect/", "ui/internal/summary/"}, steps: paneSteps, speak: speakOfItems,
 		checks: inspectedItemChecks().and(wording("tick %d", "raft's counters, before and after", "%d → %d", "%d (randomized)"), inspectedEntryChecks(), inspectedStepChecks(), inspectedFileChecks(), inspectedFateChecks(), operationReasonChecks(),
-			inspectorRunChecks(), inspectedAnswerChecks(), elsewhere("asked in step %d, at index %d"),
+			inspectorRunChecks(), inspectedAnswerChecks(), inspectedDiskChecks(), elsewhere("asked in step %d, at index %d"),
 			wording(" ", ", ", " · ", "#%d", "%s (%s)", "%s of %v", "%s.", "%s: %s", "%v, %s", "%v %s", "HardState", "Snapshot %s", "WAL record %d", "a stage",
 				"as raft logs it", "Here: %s.", "%s; the Raft paper calls it %s", "old voters", "new voters", "term %d", "after a crash", "after a power loss", "allocated", "arrives", "cause", "configuration", "delivery", "disk", "empty", "end", "ended in", "entry", "event", "result",
 				"events of step %d", "failure", "file %s", "first record", "index %d", "key %s", "message", "message #%d", "node", "on the nodes",
@@ -28,6 +28,49 @@ func init() {
 				"value", "written by", "read by", "outline", "outline up to etcd %s", "next step", "none", "on %v at step %d", "segment of the WAL", "sent", "snapshot file", "state, as in the Raft paper", "step", "store", "the configuration", "used", "violation", "what the words mean", "why"),
 			elsewhere("%d to %d", "its entries are unknown", "is committed", "place", "state", "the line in the log", "time", "unknown")),
 	})
+}
+
+// inspectedDiskChecks compares the values of a node's disk with the records in its real files.
+func inspectedDiskChecks() checks {
+	isIn := func(where disk.Where) check {
+		return fact(func(s *statement) bool {
+			files := s.realFiles(s.inspected().Node)
+			before, with, all := savedValues(files, where-1), savedValues(files, where), savedValues(files, disk.Buffered)
+			for i, synced := range savedValues(files, disk.Synced) {
+				isNew := all[i] == s.text(0) && with[i] == all[i] && before[i] != all[i]
+				if isNew && synced == s.text(1) {
+					return true
+				}
+			}
+			return false
+		})
+	}
+	return checks{"%v in the buffer, %v on disk": isIn(disk.Buffered), "%v in the OS cache, %v on disk": isIn(disk.HandedOver)}
+}
+
+// savedValues returns the last index, the term, the vote and the commit index in the records that are at least as durable as where.
+func savedValues(files *disk.Listing, where disk.Where) [4]string {
+	var hard raftpb.HardState
+	var last, snapshot uint64
+	records := slices.DeleteFunc(slices.Clone(files.Records), func(r disk.Record) bool { return r.Where > where })
+	for _, r := range records {
+		switch r.Kind {
+		case disk.KindHardState:
+			hard = r.Hard
+		case disk.KindEntry:
+			last = r.Index
+		}
+	}
+	for _, r := range records {
+		if r.Kind == disk.KindSnapshot && r.Index <= hard.Commit {
+			snapshot = max(snapshot, r.Index)
+		}
+	}
+	vote := "none"
+	if hard.Vote != 0 {
+		vote = view.NodeID(hard.Vote).String()
+	}
+	return [4]string{fmt.Sprint(max(last, snapshot)), fmt.Sprint(hard.Term), vote, fmt.Sprint(hard.Commit)}
 }
 
 // inspected is the field `more` of the inspector's topics.
