@@ -506,7 +506,7 @@ func readyRemainsChecks() checks {
 			return !s.subject().Up && s.keepsSnapshotFile(part) && !s.survives(part, false)
 		})),
 		"files are damaged": fact(func(s *statement) bool { return !s.subject().Up && s.realFiles(s.id).Killed.Err != nil }),
-		"commit is lost": fact(func(s *statement) bool {
+		"commit index is lost": fact(func(s *statement) bool {
 			n, hard := s.subject(), s.lastReady().Hard
 			return !n.Up && n.Term == hard.Term && uint64(n.Vote) == hard.Vote && savedCommit(s.realFiles(s.id)) < hard.Commit
 		}),

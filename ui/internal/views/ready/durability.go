@@ -50,7 +50,7 @@ func (v *readyView) keepsTermAndVote() bool {
 func (v *readyView) durability(part view.ReadyPart) (words say.Word, safe bool) {
 	switch l := v.level(part); {
 	case v.node.Down() && l == inProcess && part == view.PartHardState && v.keepsTermAndVote():
-		return say.Word("commit is lost"), false
+		return say.Word("commit index is lost"), false
 	case v.node.Down() && part == view.PartSnapshot && v.node.Remains(false).Ignores(v.rd.Snapshot.Index):
 		return say.Word("on disk, but unused"), false
 	case v.node.Down() && part != view.PartHardState && v.node.Remains(false).Damaged: // they can have the part

@@ -110,7 +110,7 @@ func TestACrashAfterTheReadyLosesTheBufferedCommitIndex(t *testing.T) {
 	if v.rd.MustSync {
 		t.Fatal("the last Ready has MustSync true")
 	}
-	if words, _ := v.durability("HardState"); words != "commit is lost" {
+	if words, _ := v.durability("HardState"); words != "commit index is lost" {
 		t.Errorf("the view shows the HardState as %q, want lost", words)
 	}
 }
