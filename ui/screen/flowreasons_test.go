@@ -182,10 +182,30 @@ func TestEnterExplainsATickAndARestartWithoutAReady(t *testing.T) {
 }
 
 func TestARefusedPutNamesRaftsError(t *testing.T) {
-	s := openCase(t, "cluster;settle")
-	s.Press(":put x 1", "enter")
-	if !strings.Contains(s.M.Status.Current().Note, "knows no leader at term 1 (ErrProposalDropped)") {
-		t.Errorf("the status is %+v", s.M.Status.Current())
+	const led, waits = ";settle;campaign 1;settle", ": RawNode returns ErrProposalDropped, but raft.Node's Propose would wait"
+	for commands, want := range map[string]string{
+		"cluster;settle":                              "knows no leader at term 1" + waits,
+		"cluster;settle;campaign 1":                   "knows no leader at term 2" + waits,
+		"cluster linger=9" + led + ";remove 1;settle": "takes no proposals" + waits,
+		"cluster" + led + ";crash 2;transfer 2":       "transfers its leadership to n2 (ErrProposalDropped)",
+	} {
+		s := openCase(t, commands)
+		s.Press(":put x 1 via 1", "enter")
+		if !strings.Contains(s.M.Status.Current().Note, want) {
+			t.Errorf("%s: the status is %+v, want %q", commands, s.M.Status.Current(), want)
+		}
+	}
+}
+
+func TestTheFirstTickTellsOfAllNodesThatStart(t *testing.T) {
+	for commands, want := range map[string]string{
+		"cluster":         "The nodes start: their first entries",
+		"cluster;ready 2": "n1, n3 start: their first entries",
+		"cluster nodes=1": "n1 starts: its first entries",
+	} {
+		s := openCase(t, commands)
+		s.Press(".")
+		s.Shows(want)
 	}
 }
 

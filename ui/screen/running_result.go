@@ -69,7 +69,10 @@ func (out Outcome) problem(m *State) string {
 	}
 	if refused := m.Viewer.Step(out.First).Refusal(); refused != nil {
 		text := m.Say(*refused)
-		if proposesPut(m.Viewer.Step(out.First)) {
+		switch s := m.Viewer.Step(out.First); {
+		case proposesPut(s) && blocksPropose(s):
+			text = m.F("%s: RawNode returns ErrProposalDropped, but raft.Node's Propose would wait", text)
+		case proposesPut(s):
 			text = m.F("%s (ErrProposalDropped)", text)
 		}
 		return m.Status.Join(text, out.remedy(m))
@@ -89,6 +92,13 @@ func proposesPut(s *view.Step) bool {
 	r := s.Events[0].Request()
 	n := s.View.Node(s.Node)
 	return r != nil && r.Kind == view.PutRequest && n.Kind == view.OwnNode && !n.WaitsForNil
+}
+
+// blocksPropose reports whether a raft.Node would not take the proposal of a step: see propc in raft's node.go. The lab's
+// nodes call a RawNode, but the code on the screen calls a raft.Node.
+func blocksPropose(s *view.Step) bool {
+	denial := s.View.Node(s.Node).DeniesProposal(s.Timing, 0)
+	return denial == view.DeniedLeaderless || denial == view.DeniedAsOutsider
 }
 
 // noticeTime is the time in which a user notices a new text.

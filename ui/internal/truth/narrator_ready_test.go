@@ -64,11 +64,33 @@ func captionReady(m *moment) {
 			then.listen(topic{asked: "the caption of a Ready", id: m.step(at).Node}, func() {
 				say.English(text)
 				say.English(story.Duty(m.step(at)))
+				say.English(story.StartsAt(takesOfTick(m, at)))
 			})
 			then.close()
 			return
 		}
 	}
+}
+
+// takesOfTick returns the steps up to one that take a Ready in the same tick.
+func takesOfTick(m *moment, last int) (takes []*view.Step) {
+	for at := last; at > 0 && m.step(at).Tick == m.step(last).Tick; at-- {
+		if m.step(at).Kind == view.KindTake {
+			takes = slices.Insert(takes, 0, m.step(at))
+		}
+	}
+	return takes
+}
+
+// hasBootstrapped reports whether a node has taken a Ready in this tick that saves and commits the first members.
+func (s *statement) hasBootstrapped(id view.NodeID) bool {
+	return slices.ContainsFunc(takesOfTick(s.moment, s.at), func(step *view.Step) bool {
+		rd := readyTakenIn(step)
+		isFirst := func(e raftpb.Entry) bool {
+			return e.Type == raftpb.EntryConfChange && e.Term == 1 && e.Index <= rd.Hard.Commit
+		}
+		return step.Node == id && rd != nil && len(rd.Entries) > 0 && every(rd.Entries, isFirst)
+	})
 }
 
 // captioned returns the Ready that a caption is about.
@@ -125,6 +147,10 @@ func captionChecks() checks {
 func captionRoleChecks() checks {
 	return checks{
 		"%v has taken Ready #%d.": aboutTaker(func(s *statement, _ *view.Node) bool { return s.captioned().Number == s.int(1) }),
+		"The nodes start: their first entries list the members, and count as committed.": fact(func(s *statement) bool {
+			return every(s.v.Nodes, func(n *view.Node) bool { return s.hasBootstrapped(n.ID) })
+		}),
+		"%s start: their first entries list the members, and count as committed.": fact(func(s *statement) bool { return every(s.nodeIDs(0), s.hasBootstrapped) }),
 		"%v starts: its first entries list the members, and count as committed.": aboutTaker(func(s *statement, n *view.Node) bool {
 			return every(s.captioned().Entries, func(e raftpb.Entry) bool {
 				return e.Type == raftpb.EntryConfChange && e.Term == 1 && e.Index <= n.Commit

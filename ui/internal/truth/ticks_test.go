@@ -134,6 +134,20 @@ func tickTimeoutChecks() checks {
 			was := s.step(ranOutAt - 1).View.Node(id)
 			return ranOut(s) && was.Lead == s.nodeID(2) && int(was.ElectionElapsed)+1 == s.int(1) && all-stalled >= s.int(1)
 		}),
+		"The timer of %v ran out: a partition cut it off from %v for %d of its %d ticks. %s": fact(func(s *statement) bool {
+			id, lead, ranOutAt := s.nodeID(0), s.nodeID(1), s.lastTimeout(s.nodeID(0))
+			heard := s.lastAccepted(id, ranOutAt, func(m *view.Message) bool { return m.From == lead && replicates(m) })
+			all, cut := 0, 0
+			for at := ranOutAt; at > heard && all < s.int(3); at-- {
+				if step := s.step(at); isTickOf(step, id) && !isStalledTickOf(step, id) && !step.MissesTick() {
+					all++
+					if step.Links.Between(lead, id) != nil {
+						cut++
+					}
+				}
+			}
+			return ranOut(s) && all == s.int(3) && cut == s.int(2)
+		}),
 		"The election timer of %v ran out, but raft refused %s.":                                              fact(func(s *statement) bool { return ranOut(s) && s.tickHas(s.nodeID(0), view.Refused) }),
 		"The election timer of %v ran out, but it is no voter in its configuration, so it does not campaign.": general("raft.promotable", func(s *statement) bool { return ranOut(s) && !isVoter(s.node(0)) }),
 		"The election timer of %v ran out, but it must apply a snapshot before it campaigns.": general("raft.promotable", func(s *statement) bool {
@@ -373,7 +387,7 @@ func rejectsMsgApp(step *view.Step, id view.NodeID) bool {
 	if m := step.Message; step.Kind != view.KindDeliver || m.Type != raftpb.MsgApp || m.To != id {
 		return false
 	}
-	hasNoReason := step.Timing.Dropper == id // its recorded log has entries that raft lacks, so there is no event
+	hasNoReason := step.Timing.Dropper == id // the node derives that event from a log with the dropped entries
 	return hasNoReason || hasEvent(step, func(e *view.Event) bool { return e.Kind == view.Rejected })
 }
 

@@ -22,14 +22,41 @@ func ReadyAt(step func(int) *view.Step, oldest, at int) *say.Text {
 	if rd == nil {
 		return nil
 	}
-	c := caption{Ready: rd, shown: &s.View, node: s.View.Node(s.Node), earlier: earlierThan(step, oldest, at)}
-	c.sends = slices.DeleteFunc(slices.Concat(rd.Messages, rd.PeerResponses()), func(m *view.Message) bool { return m.To == s.Node })
+	c := captionOf(s)
+	c.earlier = earlierThan(step, oldest, at)
 	news := cmp.Or(c.bootstrap(), c.win(), c.replaced(), c.rejection(), c.election(), c.newEntries(), c.commit(),
 		c.handover(), c.replication(), c.request(), c.role(), say.New("%v has taken Ready #%d.", s.Node, rd.Number))
 	if c.steppedDown != nil {
 		return say.New("%v steps down: %s. %s", s.Node, c.steppedDown.Reason, news)
 	}
 	return news
+}
+
+// StartsAt returns one caption for the nodes that have taken their first Ready in some steps. It returns nil unless these are
+// several, and the last step is one of them.
+func StartsAt(takes []*view.Step) *say.Text {
+	isStart := func(s *view.Step) bool { return s.NewReady() != nil && captionOf(s).isBootstrap() }
+	var ids []view.NodeID
+	for _, s := range takes {
+		if isStart(s) && !slices.Contains(ids, s.Node) {
+			ids = append(ids, s.Node)
+		}
+	}
+	if len(ids) < 2 || !isStart(takes[len(takes)-1]) {
+		return nil
+	}
+	if len(ids) == len(takes[len(takes)-1].Nodes) {
+		return say.New("The nodes start: their first entries list the members, and count as committed.")
+	}
+	return say.New("%s start: their first entries list the members, and count as committed.", say.Join(ids, ", "))
+}
+
+// captionOf returns the caption for a step with a new Ready, without what earlier steps show.
+func captionOf(s *view.Step) caption {
+	rd := s.NewReady()
+	c := caption{Ready: rd, shown: &s.View, node: s.View.Node(s.Node)}
+	c.sends = slices.DeleteFunc(slices.Concat(rd.Messages, rd.PeerResponses()), func(m *view.Message) bool { return m.To == s.Node })
+	return c
 }
 
 // caption has what the caption of a Ready depends on. Each method for a part returns nil if the Ready has no such part.
@@ -73,10 +100,14 @@ func (c caption) all(entries []raftpb.Entry) say.Sayer {
 	return say.New("the log up to %s", c.last(entries))
 }
 
-// bootstrap tells about the entries of RawNode.Bootstrap. They have term 1, and no leader has sent them.
-func (c caption) bootstrap() *say.Text {
+// isBootstrap reports whether the Ready has the entries of RawNode.Bootstrap. They have term 1, and no leader has sent them.
+func (c caption) isBootstrap() bool {
 	beginsLog := len(c.Entries) > 0 && c.Entries[0].Index == 1 && c.Entries[0].Type == raftpb.EntryConfChange
-	if !beginsLog || !c.shown.IsBootstrapTerm(c.Hard.Term) || len(c.sends) > 0 {
+	return beginsLog && c.shown.IsBootstrapTerm(c.Hard.Term) && len(c.sends) == 0
+}
+
+func (c caption) bootstrap() *say.Text {
+	if !c.isBootstrap() {
 		return nil
 	}
 	return say.New("%v starts: its first entries list the members, and count as committed.", c.node.ID)

@@ -112,7 +112,16 @@ func (t teller) minorNews() []*say.Text {
 	in := t.about.in
 	var ready *say.Text
 	if take := in.Tick.LastNewReady(in.Kept); take > 0 {
-		ready = story.ReadyAt(in.Kept.Step, in.Oldest, take)
+		var takes []*view.Step
+		for _, rd := range in.Tick.Readies {
+			if rd.Step <= take {
+				takes = append(takes, in.Kept.Step(rd.Step))
+			}
+		}
+		ready = story.StartsAt(takes)
+		if ready == nil {
+			ready = story.ReadyAt(in.Kept.Step, in.Oldest, take)
+		}
 	}
 	return slices.DeleteFunc([]*say.Text{ready, t.unusual("")}, func(text *say.Text) bool { return text == nil })
 }

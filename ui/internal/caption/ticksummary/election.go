@@ -45,8 +45,10 @@ func (s *Summary) afterTimeout(r *Row, text *say.Text) *say.Text {
 		return text
 	case slices.Contains(s.rivals(), n.ID):
 		return s.afterRivals(text)
-	case isHeartbeatUnderWay(s.After, n.Lead, n.ID):
+	case isNextHeartbeatLate(s.After, n):
 		return say.New("The election timer of %v ran out, while a heartbeat of %v is still in flight. %s", n.ID, n.Lead, text)
+	case r.wasCutOff() && s.ignoredInLease(r) == nil:
+		return say.New("The timer of %v ran out: a partition cut it off from %v for %d of its %d ticks. %s", n.ID, n.Lead, r.cutTicks, n.ElectionElapsed+1, text)
 	case n.Lead != 0 && s.ignoredInLease(r) == nil: // the caption needs the room for the lease
 		return say.New("The timer of %v ran out: it counted %d ticks without a heartbeat of %v. %s", n.ID, n.ElectionElapsed+1, n.Lead, text)
 	default:
@@ -76,13 +78,6 @@ func (s *Summary) afterRivals(text *say.Text) *say.Text {
 		return text
 	}
 	return say.New("The election timers of %s ran out. %s", list(s.rivals()), text)
-}
-
-// isHeartbeatUnderWay reports whether a heartbeat is in flight, and is not due yet.
-func isHeartbeatUnderWay(v *view.View, from, to view.NodeID) bool {
-	return slices.ContainsFunc(v.Messages, func(m view.InFlight) bool {
-		return m.Type == raftpb.MsgHeartbeat && m.From == from && m.To == to && int(m.Due) > v.Tick
-	})
 }
 
 func (s *Summary) campaigned(r *Row) *say.Text {

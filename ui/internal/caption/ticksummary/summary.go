@@ -93,6 +93,8 @@ type Row struct {
 	way []any
 	// tickedAt is the step of the tick for which Ticked is the state.
 	tickedAt int
+	// cutTicks is the number of ticks of its election timeout in which a partition has cut it off from its leader.
+	cutTicks int
 	// wentDown and started are set if the node's process has done so. missedTick is set if a stall has kept a tick from raft.
 	wentDown, started, missedTick bool
 	// hasJoined is set if the node did not exist before the first step.
@@ -217,6 +219,7 @@ func Of(kept *history.Kept, before, last int) *Summary {
 	s.HasRest = from < last && kept.Step(from+1).Tick < s.After.Tick
 	for i := range s.Rows {
 		s.Rows[i].explainCheck(kept)
+		s.Rows[i].countCutTicks(kept, s.After)
 	}
 	for _, m := range s.After.Messages {
 		s.addMessage(s.After, m.Message, InFlight)

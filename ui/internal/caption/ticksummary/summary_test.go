@@ -39,6 +39,7 @@ func last(t *testing.T, script string) *Summary {
 const (
 	led        = "run 20 settled;"
 	withCheck  = "cluster checkquorum=true;" + led
+	delayed    = "cluster delay=1; run 30 settled; timeout 2 12;"
 	sameTimers = led + "crash 3; timeout 1 12; timeout 2 12;"
 )
 
@@ -61,6 +62,11 @@ func TestTheMostImportantEventComesFirst(t *testing.T) {
 		{"settle; timeout 1 15; run 15", "The election timers of n1 and n3 ran out. n1 has won the election, and leads term 2."},
 		{withCheck + "isolate 3; run 5", "n3 has passed its quorum check: n1 and n2 had answered in time."},
 		{led + "link all delay=15; run 12", "The election timer of n2 ran out, while a heartbeat of n3 is still in flight. n2 has started an election for term 3."},
+		{delayed + "isolate 2; run 12 settled; heal; run 1 settled", "The timer of n2 ran out: a partition cut it off from n3 for 11 of its 12 ticks. n2 has started an election for term 3."},
+		{delayed + "cut 3->2; run 12 settled; heal; run 1 settled", "The timer of n2 ran out: a partition cut it off from n3 for 11 of its 12 ticks. n2 has started an election for term 3."},
+		{delayed + "link 3->2 loss=100; run 12 settled; heal; run 1 settled", "The timer of n2 ran out: it counted 12 ticks without a heartbeat of n3. n2 has started an election for term 3."},
+		{delayed + "link 3->2 loss=100; run 10 settled; isolate 2; run 2 settled; heal; run 1 settled", "The timer of n2 ran out: it counted 12 ticks without a heartbeat of n3. n2 has started an election for term 3."},
+		{delayed + "isolate 2; until node(2).term == 3; heal; settle", "The timer of n2 ran out: a partition cut it off from n3 for 12 of its 12 ticks. n2 has started an election for term 3."},
 		{"tick 1 16", "The election timer of n1 ran out, but raft refused an election: n1 must apply configuration changes first."},
 		{led + "add 4 learner; run 3 settled; tick 4 20", "The election timer of n4 ran out, but it is no voter in its configuration, so it does not campaign."},
 	} {
