@@ -46,6 +46,7 @@ func TestALogThatHasGrownProvesALeader(t *testing.T) {
 	checkStories(t, map[string]storyCase{
 		"the first search ends": {first + repeat(grown, "30", "32", "34"), "unknown a1, unknown, unknown a1", "a1 knew no leader from 12:00:04 to 12:00:10", ""},
 		"the second one begins": {first + repeat(grown, "30", "32", "34"), "unknown a1, unknown, unknown a1", "a1 has known no leader since 12:00:30", ""},
+		"a short rest":          {first + "a1 10.5 a1 became follower at term 2\n" + repeat(asks, "12", "14"), "unknown a1", "a1 has known no leader since 12:00:04", ""},
 		"a vote shows the log":  {first + grants, "unknown a1", "a1 knew no leader from 12:00:04 to 12:00:10", "has known no leader"},
 	})
 }
@@ -58,6 +59,10 @@ func TestALeaseProvesALeader(t *testing.T) {
 		"with the lease": {log, "", "understood 5 of 5 lines", "there is no leader"},
 		"without it":     {beforeLease, "", "there is no leader", ""},
 	})
+	const neverLed = "b1 0 b1 became follower at term 2\n b1 9 b1 became follower at term 4\n"
+	if r := Of(sketch(t, neverLed+"a1 8 follows b1 3\n a1 9 ignores c1 3")); !strings.Contains(flat(r), "no leader is known to a1") {
+		t.Errorf("the lease of a member that never led has ended the search:\n%s", r)
+	}
 }
 
 func TestAnExcerptShowsLateHeartbeatsAndSkippedTerms(t *testing.T) {
