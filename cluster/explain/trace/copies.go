@@ -31,8 +31,9 @@ func (t *tracer) inLogs(step int, e *view.Event, entry *Entry) {
 		}
 	case view.Applied, view.ConfigChanged, view.Published, view.AppliedSnapshot:
 		t.applied(step, e, entry)
-	case view.Crashed, view.Stopped, view.Ended, view.Wiped, view.Started, view.Raft, view.Deviated:
-		// A log loses entries only in these steps: raft logs a line when it truncates or replaces a log, except in a deviation.
+	case view.Crashed, view.Stopped, view.Ended, view.Wiped, view.Started, view.Raft, view.Deviated, view.Advanced:
+		// A log loses entries only in these steps: raft logs a line when it truncates or replaces a log, except in a deviation
+		// and in an early Advance.
 		t.logChanged(step, e, entry)
 	}
 	if e.Kind == view.Started {
@@ -111,7 +112,8 @@ func (t *tracer) applied(step int, e *view.Event, entry *Entry) {
 // logChanged checks whether a step has removed the entry from a node's log, or has brought it back from its files.
 func (t *tracer) logChanged(step int, e *view.Event, entry *Entry) {
 	before, after := t.node(step-1, e.Node), t.node(step, e.Node)
-	if after == nil || after.Unobserved() {
+	isUsualAdvance := e.Kind == view.Advanced && !nodefacts.HasDropped(&t.h.Step(step).View)
+	if after == nil || after.Unobserved() || isUsualAdvance {
 		return
 	}
 	onNode, had, has := entry.on(e.Node), entry.inLogOf(before), entry.inLogOf(after)
