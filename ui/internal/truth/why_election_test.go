@@ -320,12 +320,7 @@ func whyElectionChecks() checks {
 	}
 	return checks{
 		"no node has asked for votes in the steps that are kept": fact(func(s *statement) bool { e, _ := s.lastEvent(startsElection); return e == nil }),
-		startedFormat:    fact(func(s *statement) bool { return startedLast(s) && s.hasAskedForVotes(s.nodeID(0), s.stepAt(1).Step) }),
-		preStartedFormat: fact(func(s *statement) bool { return startedLast(s) && !s.hasAskedForVotes(s.nodeID(0), s.stepAt(1).Step) }),
-		"  %v  had not answered when the pre-vote ended": unanswered,
-		"%v has not won its pre-vote yet; it needs %s": fact(func(s *statement) bool {
-			return s.node(0).Role == view.PreCandidate && majorityOf(s.node(0).Config) == s.text(1)
-		}),
+		"  %v  had not answered when the pre-vote ended":         unanswered,
 		`the command "campaign %d" was the cause`: fact(func(s *statement) bool {
 			return strings.HasSuffix(s.lab.CommandText(int(s.election().Command)), fmt.Sprintf("campaign %d", s.nodeID(0)))
 		}),
@@ -359,7 +354,18 @@ func whyElectionChecks() checks {
 			output, _ := s.still().Do(fmt.Sprint("why election ", s.int(3)))
 			return ledSince(s) && strings.Contains(strings.Join(strings.Fields(fmt.Sprint(output)), " "), fmt.Sprintf("%v won in step %d ", s.nodeID(0), s.int(3)))
 		}),
-	}.and(whyPreVoteOfTransferChecks())
+	}.and(whyPreVoteOfTransferChecks(), whyKindOfCampaignChecks())
+}
+
+// whyKindOfCampaignChecks has the checks that tell an election from a pre-vote.
+func whyKindOfCampaignChecks() checks {
+	return checks{
+		startedFormat:    fact(func(s *statement) bool { return startedLast(s) && s.hasAskedForVotes(s.nodeID(0), s.stepAt(1).Step) }),
+		preStartedFormat: fact(func(s *statement) bool { return startedLast(s) && !s.hasAskedForVotes(s.nodeID(0), s.stepAt(1).Step) }),
+		"%v has not won its pre-vote yet; it needs %s": fact(func(s *statement) bool {
+			return s.node(0).Role == view.PreCandidate && majorityOf(s.node(0).Config) == s.text(1)
+		}),
+	}
 }
 
 // startedLast checks the first sentence of "why election". Elections that ran beside the one that was won do not count.
