@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"encoding/csv"
 	"fmt"
 	"math/rand/v2"
@@ -99,15 +98,11 @@ func formatList(random *rand.Rand, rows []string) string {
 
 // gradeClass returns the total of each student, by their last name.
 func gradeClass(p program, class []student) (marks, error) {
-	stdout, stderr, _, err := p.run("grade", "--csv", "--class", "class.csv", "goal.raft", "hw")
+	rows, total, err := p.gradeTable("total", "goal.raft")
 	if err != nil {
 		return nil, err
 	}
-	rows, err := csv.NewReader(bytes.NewReader(bytes.TrimPrefix(stdout, []byte("\ufeff")))).ReadAll()
-	if err != nil || len(rows) == 0 || !slices.Contains(rows[0], "total") {
-		return nil, fmt.Errorf("there is no table of marks (%v): %s", err, stderr)
-	}
-	all, total := marks{}, slices.Index(rows[0], "total")
+	all := marks{}
 	for _, row := range rows[1:] {
 		if i := slices.IndexFunc(class, func(s student) bool { return strings.Contains(row[0], s.last) }); i >= 0 {
 			points, _ := strconv.Atoi(row[total]) // an empty cell has no points

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"encoding/csv"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -9,6 +10,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 )
 
@@ -61,6 +63,19 @@ func (p program) run(args ...string) (stdout []byte, stderr string, status int, 
 		return nil, "", 0, fmt.Errorf("%w: %s", err, &complaints)
 	}
 	return stdout, strings.TrimSpace(complaints.String()), status, nil
+}
+
+// gradeTable grades the folder hw with the list class.csv. It returns a table with students, and the index of a heading.
+func (p program) gradeTable(heading, exam string, flags ...string) (rows [][]string, column int, err error) {
+	stdout, stderr, _, err := p.run(append([]string{"grade", "--csv", "--class", "class.csv", exam, "hw"}, flags...)...)
+	if err != nil {
+		return nil, 0, err
+	}
+	rows, err = csv.NewReader(bytes.NewReader(bytes.TrimPrefix(stdout, []byte("\ufeff")))).ReadAll()
+	if err != nil || len(rows) < 2 || !slices.Contains(rows[0], heading) {
+		return nil, 0, fmt.Errorf("there is no table of marks (%v): %s", err, stderr)
+	}
+	return rows, slices.Index(rows[0], heading), nil
 }
 
 // gradeFiles grades the folder hw. The subject of a mark is the file's name and text.

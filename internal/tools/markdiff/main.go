@@ -44,7 +44,7 @@ func compareAll(oldProgram, newProgram string, seed uint64, dir string) (breaks 
 		defer os.RemoveAll(dir)
 	}
 	random := rand.New(rand.NewPCG(seed, 0))
-	inputs := slices.Concat(goalInputs(random), lessonInputs(random), classInputs(random), appliedInputs(random))
+	inputs := slices.Concat(goalInputs(random), lessonInputs(random), classInputs(random), appliedInputs(random), folderInputs())
 	compared, differing := 0, 0
 	for i, in := range inputs {
 		folder := filepath.Join(dir, strconv.Itoa(i))
