@@ -53,7 +53,8 @@ func (m *Model) Frame() *frame.Frame {
 	f := m.transit.content(m)
 	f.Remapped, f.NoKeys, f.Status = m.Keys.remapped, m.noKeys, m.Status.WithOffer(m.ShownStatus())
 	f.Signs, f.Status.Line = m.Keys.Charset, frame.BriefLine(f.Status.Line)
-	if f.Touch = m.appearance.touch; f.Touch {
+	f.Touch = m.appearance.touch
+	if f.Touch {
 		f.Remapped = m.Keys.buttons // the page has no configuration
 	}
 	if !m.Viewer.Past() && m.running == nil && !f.InTransit {

@@ -129,7 +129,8 @@ func lastGap(l *cluster.Lab, ticks int, sender view.NodeID) *say.Text {
 	for step := now.Step; step > 0 && l.Step(step).Tick > now.Tick-ticks; step-- {
 		for _, e := range l.Step(step).Events {
 			m := e.Message()
-			if e.Kind == view.Lost && m != nil && members.Has(m.From) && members.Has(m.To) && (sender == 0 || m.From == sender) {
+			isAmongMembers := m != nil && members.Has(m.From) && members.Has(m.To)
+			if e.Kind == view.Lost && isAmongMembers && (sender == 0 || m.From == sender) {
 				return e.Reason
 			}
 		}

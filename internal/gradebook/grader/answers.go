@@ -2,6 +2,7 @@ package grader
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -144,7 +145,8 @@ func (s *markSheet) skipUpload(f answersFile, scripts []homework, names teachers
 			owners = append(owners, other.student)
 		}
 	}
-	if owners = slices.Compact(owners); len(owners) != 1 {
+	owners = slices.Compact(owners)
+	if len(owners) != 1 {
 		owners = names.classOf([]gradebook.File{f.authorship()}).Authors
 	}
 	if slices.Contains(s.class.Students, owners[0]) {
@@ -155,8 +157,12 @@ func (s *markSheet) skipUpload(f answersFile, scripts []homework, names teachers
 
 func (s *markSheet) readJournal(from *answerSources, f answersFile) (line string) {
 	events, unread, err := journal.Read(f.path)
-	if err == nil && events == nil {
+	isOtherJSON := filepath.Base(f.path) != journal.FileName
+	if err == nil && events == nil && isOtherJSON {
 		return "skipped: it has no event of a class"
+	}
+	if err == nil && events == nil {
+		err = errors.New("no line of it is an event of a class")
 	}
 	if err != nil {
 		from.unread = append(from.unread, Printable(f.name())+": its answers count for nobody")

@@ -136,9 +136,13 @@ func TestOnlyTheTeachersFilesHaveAnswers(t *testing.T) {
 	}
 }
 
-func TestAnExportThatCannotBeReadIsEverybodysDoubt(t *testing.T) {
-	for _, text := range []string{export + "\x00", export + strings.Repeat(" ", maxAnswersBytes)} {
-		printed := gradeFiles(t, Flags{}, map[string]string{"hw/answers.csv": text}, "hw")
+func TestAFileOfAnswersThatCannotBeReadIsEverybodysDoubt(t *testing.T) {
+	for _, files := range []map[string]string{
+		{"hw/answers.csv": export + "\x00"},
+		{"hw/answers.csv": export + strings.Repeat(" ", maxAnswersBytes)},
+		{"hw/journal.jsonl": strings.ReplaceAll(ofClass, "\n", "\r")},
+	} {
+		printed := gradeFiles(t, Flags{}, files, "hw")
 		expectAll(t, printed, "Anna Li,.*its answers count for nobody", "Ben Roth,.*its answers count for nobody")
 	}
 }
