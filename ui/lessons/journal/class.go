@@ -112,7 +112,6 @@ func (c *Class) add(e Event) {
 		c.ensurePoll(e.step()).show(place, e)
 	case Named:
 		if place == e.Place {
-			e.Name = cmp.Or(e.Name, c.NameOf(place))
 			c.names[place] = e
 		}
 	case Merged:

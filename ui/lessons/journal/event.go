@@ -62,7 +62,7 @@ const (
 	RightAnswer   Kind = "right"    // The question in Step of Lesson has this Title, and Choice is right.
 	Answered      Kind = "answer"   // Place has chosen Choice in Step of Lesson. An empty one takes the answer back.
 	ResultShown   Kind = "result"   // Place, or the whole class, has seen the result of Step in Lesson.
-	Named         Kind = "name"     // Place has this Key, or none, and this Name. An empty name keeps the last one.
+	Named         Kind = "name"     // Place has this Name and Key. Both can be empty, but a place never loses its name.
 	Merged        Kind = "merge"    // The teacher has given the place From to Place.
 	HandedIn      Kind = "hand-in"  // Place has written File. Task and Moves are set for the solution of a task.
 	HintShown     Kind = "hint"     // Place has seen Hints hints of Task.
