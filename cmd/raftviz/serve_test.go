@@ -44,7 +44,7 @@ func TestMarksOfThreeStudentsSurviveAKilledServer(t *testing.T) {
 	anna, formula, ming = joinClass(t, address, keys[0]), joinClass(t, address, keys[1]), joinClass(t, address, keys[2])
 	teacher.press("", "2 of 3 have solved it")
 	anna.solve(":campaign 3\r:settle\r", "replaces your earlier file")
-	ming.solve(":campaign 1\r:hand-in Anna Li\r", "earlier solution is better")
+	ming.solve(":campaign 1\r:hand-in Anna Li\r", "has a better solution")
 	teacher.press("Y", "solution:")
 	formula.press("", "solution:")
 	teacher.press("X", "Task B")

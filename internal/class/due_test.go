@@ -66,7 +66,7 @@ func TestALateAnswerIsCalledLateAndReplacesNoPunctualOne(t *testing.T) {
 	c.castAt(1, past)
 	anna.Enter("walk poll")
 	anna.Press("2")
-	anna.Shows("your teacher gets your earlier answer")
+	anna.Shows("your earlier answer counts, unless it is extended")
 	anna.Press(" ", " ", "1")
 	anna.Shows("it is late")
 	anna.Press("2", " ")

@@ -113,14 +113,6 @@ func (e lessonEdit) findOption(q asked, option int) int {
 	return option
 }
 
-// findChoice is findOption for a vote, which can have several marks.
-func (e lessonEdit) findChoice(q asked, c lessonstate.Choice) lessonstate.Choice {
-	if q.Lesson == e.key {
-		c, _ = e.Choice(q.Step, c)
-	}
-	return c
-}
-
 func (e lessonEdit) findPosition(p position) position {
 	if p.Lesson != e.key {
 		return p

@@ -1,11 +1,14 @@
 package class
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/ui/lessons/journal"
 )
@@ -65,5 +68,38 @@ func TestTheJournalNamesTheExportsThatWereThereBeforeIt(t *testing.T) {
 	text := c.readHandIn(journal.FileName)
 	if strings.Count(text, `"kind":"found"`) != 1 || !strings.Contains(text, `"file":"answers.csv"`) {
 		t.Errorf("the journal is\n%s", text)
+	}
+}
+
+func TestTheJournalHasWhoHasSeenAResultWithoutAVote(t *testing.T) {
+	c := beginSavedClass(t, pollLesson(t))
+	anna, ben, gone := c.join("anna"), c.join("ben"), c.join("gone")
+	gone.seat.guest.line.Store(nil)
+	anna.Press("1")
+	ben.follow()
+	if text := c.readHandIn(journal.FileName); strings.Contains(text, `"kind":"result"`) {
+		t.Fatalf("during the vote, the journal is\n%s", text)
+	}
+	c.teacher.Press(" ")
+	anna.follow()
+	ben.follow()
+	gone.follow()
+	text := c.readHandIn(journal.FileName)
+	if !strings.Contains(text, `"kind":"result","place":2`) || strings.Count(text, `"kind":"result","place"`) != 1 {
+		t.Errorf("the journal is\n%s", text)
+	}
+}
+
+func TestTheNamePromptSaysWhyItStaysOpen(t *testing.T) {
+	c := beginSavedClass(t, pollLesson(t))
+	_ = c.join("anna").seat.guest.student.SetName("A")
+	for _, size := range []tea.WindowSizeMsg{{Width: 80, Height: 24}, {Width: 100, Height: 30}, {Width: 160, Height: 50}} {
+		other := c.join(fmt.Sprint(size.Width))
+		other.Send(func() { other.seat.guest.lacksName = true })
+		other.Update(size)
+		other.Press("A", "enter")
+		other.Shows("A is in use")
+		other.Press("enter")
+		other.Lacks("A is in use")
 	}
 }

@@ -53,17 +53,27 @@ func (l *plainLedger) marks(student string, due time.Time) string {
 			standing[[2]string{a.question, a.who}] = a.isRight
 		}
 	}
-	right := map[string]bool{}
-	for key, isRight := range standing {
-		if isRight {
-			right[key[0]] = true
-		}
+	right := 0
+	for key := range standing {
+		right = max(right, countRight(standing, key[1]))
 	}
 	point := 0
 	if at, hasSolved := l.solved[student]; hasSolved && !at.After(due) {
 		point = 1
 	}
-	return fmt.Sprintf("%d points, %d of %d right", point, len(right), len(questions))
+	return fmt.Sprintf("%d points, %d of %d right", point, right, len(questions))
+}
+
+// countRight counts the right answers of one place. The student's other places answer the questions that it has left out.
+func countRight(standing map[[2]string]bool, who string) int {
+	right := map[string]bool{}
+	for key, isRight := range standing {
+		_, hasOwnAnswer := standing[[2]string{key[0], who}]
+		if isRight && (key[1] == who || !hasOwnAnswer) {
+			right[key[0]] = true
+		}
+	}
+	return len(right)
 }
 
 // term is a series of classes with one lesson and one folder of hand-ins.
@@ -184,6 +194,7 @@ func (c *term) login(student string) (s seated, who string) {
 			_ = c.seats[place].seat.guest.student.SetName(student)
 		}
 	}
+	c.look(c.seats[place], who)
 	return c.seats[place], who
 }
 
@@ -204,15 +215,20 @@ func (c *term) answer(student string, question int) {
 	}
 }
 
-var rightOption = regexp.MustCompile(`│ (✓ right: |→ )right`)
+var shownResult = regexp.MustCompile(`(?s)(Question \d\.\d+).*│ [✓→] [ █\d]*right`)
+
+// look notes the result that a student's screen shows.
+func (c *term) look(s seated, who string) {
+	if m := shownResult.FindStringSubmatch(ansi.Strip(s.M.View())); m != nil {
+		c.seen[[2]string{who, m[1]}] = true
+	}
+}
 
 func (c *term) showResult(s seated, who, title string) {
 	c.t.Log("the result is asked for")
 	if !c.isPresented {
 		s.Press(" ")
-		if rightOption.MatchString(ansi.Strip(s.M.View())) { // it stays hidden while an earlier question is open
-			c.seen[[2]string{who, title}] = true
-		}
+		c.look(s, who) // the result stays hidden while an earlier question is open
 		s.leaveOwnScreens()
 		return
 	}

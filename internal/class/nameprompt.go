@@ -12,7 +12,11 @@ import (
 )
 
 // namePrompt asks a student for their name. It covers no question, and lets a vote pass until the name begins.
-type namePrompt struct{ *screen.PromptLine }
+type namePrompt struct {
+	*screen.PromptLine
+	// problem says why the last name was refused, "" if none was.
+	problem string
+}
 
 // askName asks for the user's name, and calls set with it unless they skip that. If set fails, the prompt stays open. askName
 // does nothing and reports false while the screen starts, is busy, or has another box.
@@ -24,8 +28,7 @@ func askName(m *screen.Model, set func(name string) error) bool {
 	p.PromptLine = screen.NewPrompt(m.T("your name, for the teacher:")+" ", func(text string, ok bool) {
 		if name := strings.Join(strings.Fields(text), " "); ok && name != "" {
 			if err := set(name); err != nil {
-				m.Overlay = p
-				m.Status.ShowError(m.Say(err))
+				m.Overlay, p.problem = p, m.Say(err)
 			}
 		}
 	})
@@ -49,7 +52,7 @@ func (p *namePrompt) Press(m *screen.Model, k tea.KeyMsg) {
 
 func (p *namePrompt) Show(m *screen.Model, f *frame.Frame) {
 	p.PromptLine.Show(m, f)
-	f.Prompt.KeepsKeys = true
+	f.Prompt.KeepsKeys, f.Prompt.Problem = true, p.problem
 	f.Keys = []frame.Hint{m.Keys.HintFor(keyaction.PromptRun, m.Within("key", "done")), m.Keys.HintFor(keyaction.PromptClose, m.Within("key", "skip"))}
 	if m.AwaitsVote() && p.isBlank() {
 		last := keyaction.Answer(len(m.Mode().Lesson().Question().Options))

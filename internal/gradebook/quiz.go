@@ -11,6 +11,7 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/ui/lessons/journal"
+	"raftviz/ui/lessons/lessonstate"
 	"raftviz/walkthrough"
 )
 
@@ -44,11 +45,11 @@ type classFile struct {
 	rows []voter
 }
 
-// describe returns the beginning of a doubt about a voter of the class.
-func (s classFile) describe(v *journal.Voter) string {
-	place := strconv.Itoa(v.Places[0])
+// describe returns the beginning of a doubt about a voter's place in the class.
+func (s classFile) describe(v *journal.Voter, number int) string {
+	place := strconv.Itoa(number)
 	if s.rows != nil {
-		place = s.rows[v.Places[0]-1].place
+		place = s.rows[number-1].place
 	}
 	return fmt.Sprintf("%s, place %s %q: ", s.path, place, v.Name)
 }
@@ -80,8 +81,11 @@ func (z Quiz) Enter(ctx context.Context, journals []Journal, exports []Answers) 
 			continue
 		}
 		z.Book.addQuestion(q.Name)
+	}
+	for _, lesson := range z.Book.lessons {
+		questions := slices.DeleteFunc(slices.Clone(scores.Questions), func(q *journal.Question) bool { return q.Name != lesson || q.Right == 0 })
 		for _, student := range z.Book.Students() {
-			z.enter(q, student, voters[student], sources)
+			z.enterLesson(questions, student, voters[student], sources)
 		}
 	}
 	order := slices.Concat(say.Each(z.Lecture.Lessons, func(l *walkthrough.Lesson) string { return l.NameAmong(z.Lecture.Lessons) }), z.Book.lessons)
@@ -101,12 +105,24 @@ func (z Quiz) replay(journals []Journal) (classes []*journal.Class, sources map[
 		}
 	}
 	classes = journal.Replay(events)
+	for _, l := range z.Lecture.Lessons {
+		z.correctRightAnswers(classes, l)
+	}
 	for _, c := range classes {
 		if c.Due != nil && z.Due == nil {
-			z.Note(fmt.Sprintf("the students of %s saw the deadline %s; without --due, their late work counts too", sources[c.ID].path, FormatMoment(*c.Due, time.Local)))
+			z.Note(fmt.Sprintf("the students of %s saw the deadline %s; without --due, late work counts too, but an answer that stood at that deadline stays", sources[c.ID].path, FormatMoment(*c.Due, time.Local)))
 		}
 	}
 	return classes, sources
+}
+
+func (z Quiz) correctRightAnswers(classes []*journal.Class, l *walkthrough.Lesson) {
+	name, today := l.NameAmong(z.Lecture.Lessons), lessonstate.OutlineOf(l)
+	for _, c := range classes {
+		for _, s := range c.CorrectRightAnswers(name, today) {
+			z.Note(fmt.Sprintf("%s step %d has another right answer than in class; that of your lesson counts", name, s.Step+1))
+		}
+	}
 }
 
 // nameLesson returns the name that a lesson has in the lecture. An export of 0.17.0 has that of its file.
@@ -131,14 +147,14 @@ func (z Quiz) findStudents(all []*journal.Voter, sources map[string]classFile) m
 	for n, v := range all {
 		from, student, d := sources[v.Class], class.Authors[n], class.Doubts[n]
 		if student == "" {
-			z.doubt(from.describe(v)+"it counts for nobody: "+d.Reason, d.Students...)
+			z.doubt(from.describe(v, v.Places[0])+"it counts for nobody: "+d.Reason, d.Students...)
 			continue
 		}
 		if d.Reason != "" {
-			z.doubt(from.describe(v)+d.Reason, d.Students...)
+			z.doubt(from.describe(v, v.Places[0])+d.Reason, d.Students...)
 		}
 		for _, doubt := range from.listDoubts(v) {
-			z.doubt(from.describe(v)+doubt, student)
+			z.doubt(from.describe(v, v.Places[0])+doubt, student)
 		}
 		z.Book.Add(student, 0, nil)
 		voters[student] = append(voters[student], v)
@@ -146,13 +162,35 @@ func (z Quiz) findStudents(all []*journal.Voter, sources map[string]classFile) m
 	return voters
 }
 
-// enter gives a student the best answer of their voters, because anybody can give a name without a key.
-func (z Quiz) enter(q *journal.Question, student string, voters []*journal.Voter, sources map[string]classFile) {
+// enterLesson gives a student the answers of their voters, who can be none.
+func (z Quiz) enterLesson(questions []*journal.Question, student string, voters []*journal.Voter, sources map[string]classFile) {
+	if voters == nil {
+		return
+	}
+	best := journal.BestVoter(voters, questions)
+	for _, q := range questions {
+		counted := z.enter(q, student, voters, best)
+		for _, v := range voters {
+			m := v.Marks[q]
+			if m.Counted.Choice != 0 && m.Counted.IsRight != counted.IsRight {
+				place := sources[v.Class].describe(v, v.Places[0])
+				z.doubt(fmt.Sprintf("%sits answer to %s differs, and that of a better place with this name counts", place, nameQuestion(q)), student)
+			}
+			if again := m.Disputed; again.Number != 0 {
+				place := sources[again.Class].describe(v, again.Number)
+				z.doubt(fmt.Sprintf("%sits answer to %s came after its result, and does not count", place, nameQuestion(q)), student)
+			}
+		}
+	}
+}
+
+// enter gives a student the answer of their best voter, or else the best one of the others. It returns that answer, zero for none.
+func (z Quiz) enter(q *journal.Question, student string, voters []*journal.Voter, best *journal.Voter) journal.Answer {
 	var attempts []journal.Attempt
 	var answers []journal.Answer
 	for _, v := range voters {
 		m := v.Marks[q]
-		if m.Counted.Choice != 0 {
+		if m.Counted.Choice != 0 && (v == best || best.Marks[q].Counted.Choice == 0) {
 			attempts, answers = append(attempts, journal.Attempt{Points: pointsOf(m.Counted)}), append(answers, m.Counted)
 		}
 		if m.Late.Choice != 0 {
@@ -164,20 +202,13 @@ func (z Quiz) enter(q *journal.Question, student string, voters []*journal.Voter
 		z.Book.addLateAnswer(student, nameQuestion(q), answers[costly].Time.In(z.Due.Location()))
 	}
 	if counted < 0 {
-		return
+		return journal.Answer{}
 	}
 	z.Book.addAnswer(student, q.Name, attempts[counted].Points)
 	if z.Due != nil && answers[counted].Time.IsZero() {
 		z.Note("some answers have no time, and count")
 	}
-	for _, v := range voters {
-		switch m := v.Marks[q]; {
-		case m.Counted.Choice != 0 && m.Counted.IsRight != answers[counted].IsRight:
-			z.doubt(fmt.Sprintf("%sits answer to %s is wrong, and the right one of another place with this name counts", sources[v.Class].describe(v), nameQuestion(q)), student)
-		case m.IsDisputed:
-			z.doubt(fmt.Sprintf("%s%s was answered again after its result, and the first answer counts", sources[v.Class].describe(v), nameQuestion(q)), student)
-		}
-	}
+	return answers[counted]
 }
 
 func pointsOf(a journal.Answer) int {

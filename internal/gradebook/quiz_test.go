@@ -74,7 +74,7 @@ func TestQuestionsWithOneTitleStayApart(t *testing.T) {
 
 func TestDifferentAnswersOfOneStudentAreADoubt(t *testing.T) {
 	const headings = "student,place,week 2: Who? (right: 1),key,week 2: Who? (time)\n"
-	const ofKey, ofName = "after its result, and the first answer counts", "the right one of another place with this name counts"
+	const ofKey, ofName = "came after its result, and does not count", "that of a better place with this name counts"
 	for name, c := range map[string]struct{ first, second, doubt, score string }{
 		"a key in two classes":      {"Anna,1,2,k," + early, "Anna,1,1,k," + due, ofKey, "0,1"},
 		"the same, in other files":  {"Anna,1,1,k," + due, "Anna,2,2,k," + early, ofKey, "0,1"},
@@ -205,6 +205,33 @@ func TestAStudentsUploadIsNoFileOfTheClass(t *testing.T) {
 	} {
 		if got := guessed.IsOfStudent(File{Root: file[0], Path: file[1]}); got != want {
 			t.Errorf("%q: %v", file, got)
+		}
+	}
+}
+
+func TestTheBetterOfTwoPlacesCountsAndTheOtherFillsItsGaps(t *testing.T) {
+	const headings = "student,place,week 1: A (right: 1),week 2: B (right: 1),week 3: C (right: 1)\n"
+	for name, c := range map[string]struct{ first, second, score string }{
+		"split votes":       {"1,2,2", "2,1,2", "1,3"},
+		"a lost connection": {"1,,", ",1,1", "3,3"},
+		"an impostor":       {"1,1,2", "2,2,2", "2,3"},
+		"equally many":      {"1,2,", "2,,1", "2,3"},
+	} {
+		for _, rows := range [][2]string{{c.first, c.second}, {c.second, c.first}} {
+			table, _ := gradeAnswers(t, Quiz{}, "answers.csv", fmt.Sprintf("%sDan,1,%s\nDan,2,%s\n", headings, rows[0], rows[1]))
+			if !strings.HasSuffix(table, ","+c.score+"\n") {
+				t.Errorf("%s, first %s: the table is\n%s", name, rows[0], table)
+			}
+		}
+	}
+}
+
+func TestADoubtNamesThePlaceOfTheAnswerThatCameAfterItsResult(t *testing.T) {
+	const headings = "student,place,week 2: Who? (right: 1),key,week 2: Who? (time)\n"
+	for _, paths := range [][2]string{{"a.csv", "b.csv"}, {"b.csv", "a.csv"}} {
+		table, _ := gradeAnswers(t, Quiz{}, paths[0], headings+"Anna,1,2,k,"+early, paths[1], headings+"Anna,7,1,k,"+due)
+		if !strings.Contains(table, paths[1]+", place 7") {
+			t.Errorf("the table is\n%s", table)
 		}
 	}
 }

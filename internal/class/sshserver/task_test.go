@@ -50,7 +50,7 @@ func TestTwoStudentsSolveATaskAndTheTeacherShowsOneSolution(t *testing.T) {
 	first.press("q")
 	first.wait("solve it on your own cluster")
 	teacherSees("show everybody the solution of student 2", p.press, "A")
-	p.press("\r")
+	p.press("j\r") // the first row shows no solution
 	first.wait("student 2: tick 2 20; settle")
 	p.quit()
 }

@@ -113,6 +113,8 @@ func (s *markSheet) addAnswers(ctx context.Context, files []answersFile, scripts
 		switch {
 		case f.origin == inSubfolder, class.IsOfStudent(gradebook.File{Path: f.name(), Root: f.root}):
 			line = s.skipUpload(f, scripts, names)
+		case f.isJournal && f.origin != named && filepath.Base(f.path) != journal.FileName:
+			line = "skipped: serve writes no file with this name; to count it as a journal, name it"
 		case !s.CSV && s.XLSX == "" && (s.JSON || !s.ofLesson):
 			line = "skipped: only a table has answers; give --csv or --xlsx"
 		case f.isJournal:
@@ -157,10 +159,6 @@ func (s *markSheet) skipUpload(f answersFile, scripts []homework, names teachers
 
 func (s *markSheet) readJournal(from *answerSources, f answersFile) (line string) {
 	events, unread, err := journal.Read(f.path)
-	isOtherJSON := filepath.Base(f.path) != journal.FileName
-	if err == nil && events == nil && isOtherJSON {
-		return "skipped: it has no event of a class"
-	}
 	if err == nil && events == nil {
 		err = errors.New("no line of it is an event of a class")
 	}

@@ -2,6 +2,7 @@ package grader
 
 import (
 	"context"
+	"encoding/json"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -18,6 +19,8 @@ import (
 	"raftviz/internal/gradebook/ziptest"
 	"raftviz/internal/open/load"
 	"raftviz/ui/lang"
+	"raftviz/ui/lessons/lessonstate"
+	"raftviz/walkthrough"
 )
 
 func TestMain(m *testing.M) { os.Exit(labtest.MainInMemory(m)) }
@@ -116,6 +119,9 @@ func TestOnlyTheTeachersFilesHaveAnswers(t *testing.T) {
 		"an uploaded journal": {
 			map[string]string{"hw/answers.csv": export, "hw/upload-17/journal.jsonl": forgedJournal, "hw/upload-17/task.raft": bensTask}, "hw", []string{ofBen},
 		},
+		"a journal with another name": {
+			map[string]string{"hw/journal.jsonl": ofClass, "hw/journal (1).jsonl": forgedJournal}, "hw", []string{benIsWrong, `\(1\).jsonl +skipped`},
+		},
 		"an uploaded ZIP": {
 			map[string]string{"hw/answers.csv": export, "hw/up.zip/answers.csv": forged}, "hw", []string{benIsWrong, "up.zip/answers.csv +skipped"},
 		},
@@ -181,4 +187,16 @@ func TestASecondLessonIsNoStudentsFile(t *testing.T) {
 	files := map[string]string{"hw/week6.md": week, "anna-li.raft": "crash 1\n"}
 	expectAll(t, gradeFiles(t, Flags{}, files, "hw/week6.md", "anna-li.raft"), "^grade: hw/week6.md is a lesson, and only the first argument can be one")
 	expectAll(t, gradeFiles(t, Flags{}, files, "week.md", "anna-li.raft"), "week.md +skipped: it is the goal", "\nAnna Li,1,1,")
+}
+
+func TestTheLessonCorrectsARightAnswerOfTheJournal(t *testing.T) {
+	mistaken, err := walkthrough.Parse("week.md", strings.NewReplacer("- [x] a", "- a", "- b", "- [x] b").Replace(week))
+	if err != nil {
+		t.Fatal(err)
+	}
+	outline, _ := json.Marshal(lessonstate.OutlineOf(mistaken))
+	events := strings.Replace(ofClass, `"Who?","choice":"1"`, `"Who?","choice":"2"`, 1) +
+		`{"class":"c","n":6,"kind":"lesson","lesson":"week","name":"week","outline":` + string(outline) + "}\n"
+	events = strings.NewReplacer(`"n":1,`, `"n":7,`, `"n":4,`, `"n":8,`, `"n":5,`, `"n":9,`).Replace(events)
+	expectAll(t, gradeFiles(t, Flags{}, map[string]string{"hw/journal.jsonl": events}, "hw"), annaIsRight, benIsWrong, "week step 1 has another right answer")
 }

@@ -142,7 +142,8 @@ func (c *Class) IsNews(e Event) bool {
 		answers := c.polls[e.step()].answersOf(c.owner(e.Place))
 		return lastOf(answers).choice != e.choice()
 	case ResultShown:
-		return !c.IsShown(e.step(), e.Place)
+		_, hasSeen := c.polls[e.step()].seenBy(c.owner(e.Place))
+		return !hasSeen
 	case Named:
 		known, exists := c.names[e.Place]
 		isChanged := !exists || known.Name != cmp.Or(e.Name, known.Name) || known.Key != e.Key

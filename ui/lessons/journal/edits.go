@@ -61,6 +61,26 @@ func (c *Class) place(p placedPoll, outline lessonstate.Outline) bool {
 	return true
 }
 
+// CorrectRightAnswers takes the right answers from today's version of the lesson with a name, and returns the steps in which
+// the teacher has checked another option. It drops no answer, because the lesson can have been edited for a later term.
+func (c *Class) CorrectRightAnswers(name string, today lessonstate.Outline) (corrected []Step) {
+	for _, s := range c.ListSteps() {
+		version := c.lessons[s.Lesson]
+		if version.Name != name || version.Outline == nil {
+			continue
+		}
+		now, isSame := lessonstate.Compare(version.Outline, today).Same(s.Step)
+		if !isSame {
+			continue
+		}
+		right, isFound := lessonstate.Compare(today, version.Outline).Choice(now, today.Checked(now))
+		if isFound && right != c.polls[s].right {
+			c.polls[s].right, corrected = right, append(corrected, s)
+		}
+	}
+	return corrected
+}
+
 // ListDropped returns the answers that edits have dropped, the newest edit first.
 func (c *Class) ListDropped() (answers []DroppedAnswer) {
 	for _, p := range c.dropped {

@@ -60,7 +60,7 @@ func describe(s Scores) string {
 			if m.Late.Choice != 0 {
 				word += "/" + FormatChoice(m.Late.Choice)
 			}
-			if m.IsDisputed {
+			if m.Disputed != (Place{}) {
 				word += "?"
 			}
 			words = append(words, word)
@@ -97,6 +97,7 @@ func TestTheAnswerCountsThatStoodAtTheResultOrTheDeadline(t *testing.T) {
 		"a first class without a result":         {"1@k 1=2 | . . . 1@k 1=1", none, "1"},
 		"absent from the first class":            {"1@k 2=2 ! | . . . 1@k 1=1", none, "1 2"},
 		"the own result without an answer":       {"1@k 1! 2=2 | . . . 1@k 1=1", none, "-? 2"},
+		"present in the first class":             {"1@k 2=2 ! 1! | . . . . 1@k 1=1", none, "-? 2"},
 		"the same number of a place, other keys": {"1@a 1=2 ! | . . . 1@b 1=1", none, "2 1"},
 	} {
 		var classes []*Class
@@ -174,6 +175,20 @@ func TestAnAnswerFollowsItsQuestionThroughAnEdit(t *testing.T) {
 	c.Append(versionWith(t, who))
 	if a := c.Answer(first, 1); FormatChoice(a.Choice) != "1" || !a.IsRight || c.ListDropped() != nil {
 		t.Errorf("when the question returns, the answer is %+v, want the right option 1", a)
+	}
+}
+
+func TestAMovedCheckCorrectsTheRightAnswer(t *testing.T) {
+	for step, want := range map[string]string{
+		who: "1", reversed: "1", replaced: "1",
+		"## Who?\n```question ordered\nWho?\n- a\n- [x] b\n```\n": "2",
+		"## Who?\n```question ordered\nWho?\n- [x] b\n- a\n```\n": "2",
+	} {
+		c := classWith("a", versionWith(t, who), 0, 0)
+		corrected := c.CorrectRightAnswers("quiz", versionWith(t, intro, step).Outline)
+		if got := FormatChoice(c.Right(first)); got != want || (corrected != nil) != (want != "1") {
+			t.Errorf("the right answer is %s, and %v is corrected, for\n%s", got, corrected, step)
+		}
 	}
 }
 

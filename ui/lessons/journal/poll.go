@@ -61,9 +61,22 @@ func (p *poll) answer(place int, e Event) {
 }
 
 func (p *poll) show(place int, e Event) {
-	if !p.isShown(place) {
+	if _, hasSeen := p.seenBy(place); !hasSeen {
 		p.results[place] = entry{number: e.Number, time: e.Time}
 	}
+}
+
+// seenBy returns when a place is known to have seen the result. One that was shown to the whole class counts only for a
+// place with an answer, because another can have been absent.
+func (p *poll) seenBy(place int) (result entry, hasSeen bool) {
+	if p == nil {
+		return entry{}, false
+	}
+	result, hasSeen = p.results[place]
+	if !hasSeen && lastOf(p.answers[place]).choice != 0 {
+		result, hasSeen = p.results[wholeClass]
+	}
+	return result, hasSeen
 }
 
 // merge joins the histories of two places. The first result that either has seen ends the answers of both.

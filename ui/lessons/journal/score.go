@@ -33,9 +33,15 @@ type Voter struct {
 type Mark struct {
 	// Counted is the answer that counts. Late is the last one if that has come after the deadline. Each can be zero.
 	Counted, Late Answer
-	// IsDisputed is set if another answer was not counted, because the voter had seen the result in another place, and
-	// only one of the two is right.
-	IsDisputed bool
+	// Disputed is the place of an answer that would change the mark, but came after the voter had seen the result in
+	// another place. It is zero for none.
+	Disputed Place
+}
+
+// Place is the number of a student in a class.
+type Place struct {
+	Class  string
+	Number int
 }
 
 // Answer is a judged choice. Choice is zero for none, and Time is zero if it is unknown.
@@ -125,28 +131,21 @@ func (s seat) judge(a entry) Answer {
 	return Answer{a.choice, a.time, a.choice == s.poll.right}
 }
 
-// hasSeenBefore reports whether the voter has seen the result at this place before a time. A result that the whole class
-// was shown counts only if the place has answered, because its student can have been absent.
 func (s seat) hasSeenBefore(at time.Time) bool {
-	if s.poll == nil {
-		return false
-	}
-	result, hasSeen := s.poll.results[s.place]
-	if !hasSeen && lastOf(s.poll.answers[s.place]).choice != 0 {
-		result, hasSeen = s.poll.results[wholeClass]
-	}
+	result, hasSeen := s.poll.seenBy(s.place)
 	return hasSeen && result.time.Before(at)
 }
 
 // mark judges the places of one voter at one question.
 func mark(seats []seat, due *time.Time) (m Mark) {
-	var inTime, afterResult []Answer
+	var inTime []Answer
+	var afterResult Answer
 	for _, s := range seats {
 		for _, a := range s.listAnswers(due) {
 			judged := s.judge(a)
 			judged.Time = a.time
 			if slices.ContainsFunc(seats, func(other seat) bool { return other != s && other.hasSeenBefore(a.time) }) {
-				afterResult = append(afterResult, judged)
+				afterResult, m.Disputed = judged, Place{s.class.ID, s.place}
 			} else {
 				inTime = append(inTime, judged)
 			}
@@ -166,8 +165,25 @@ func mark(seats []seat, due *time.Time) (m Mark) {
 			m.Counted, m.Late = a, Answer{}
 		}
 	}
-	m.IsDisputed = len(afterResult) > 0 && afterResult[len(afterResult)-1].IsRight != m.Counted.IsRight
+	if afterResult.IsRight == m.Counted.IsRight {
+		m.Disputed = Place{}
+	}
 	return m
+}
+
+// BestVoter chooses among the voters with one student's name. It returns the one with the most right answers, if the others
+// answer the questions that it has left out. So a second place neither takes a point, nor allows a second guess at each question.
+func BestVoter(voters []*Voter, questions []*Question) *Voter {
+	countRight := func(v *Voter) (right int) {
+		for _, q := range questions {
+			isRight := func(other *Voter) bool { return other.Marks[q].Counted.IsRight }
+			if isRight(v) || v.Marks[q].Counted.Choice == 0 && slices.ContainsFunc(voters, isRight) {
+				right++
+			}
+		}
+		return right
+	}
+	return slices.MaxFunc(voters, func(a, b *Voter) int { return cmp.Compare(countRight(a), countRight(b)) })
 }
 
 // IsLate reports whether a time is after the second of a deadline, which is nil for none. An unknown time is not late.

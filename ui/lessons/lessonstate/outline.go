@@ -101,6 +101,16 @@ func outlineQuestion(q *walkthrough.Question, acts []string) (sum string, option
 	return checksum(acts, ids, joinSpans(q.Text)), options
 }
 
+// Checked returns the right answer to the question of a step. It is zero if conditions decide that.
+func (o Outline) Checked(step int) (right Choice) {
+	for i, option := range o[step].Plain {
+		if option.IsChecked {
+			right |= ChoiceOf(i)
+		}
+	}
+	return right
+}
+
 // correctedQuestions has the checksums of released questions, and those that they have today. Their commands differ, but they
 // ask the same and have the same answers, so their votes still count.
 var correctedQuestions = map[string]string{
