@@ -5,6 +5,7 @@ import (
 	"encoding/csv"
 	"fmt"
 	"io"
+	"maps"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
@@ -53,27 +54,29 @@ func (l *plainLedger) marks(student string, due time.Time) string {
 			standing[[2]string{a.question, a.who}] = a.isRight
 		}
 	}
-	right := 0
-	for key := range standing {
-		right = max(right, countRight(standing, key[1]))
-	}
 	point := 0
 	if at, hasSolved := l.solved[student]; hasSolved && !at.After(due) {
 		point = 1
 	}
-	return fmt.Sprintf("%d points, %d of %d right", point, right, len(questions))
+	return fmt.Sprintf("%d points, %d of %d right", point, countRight(standing), len(questions))
 }
 
-// countRight counts the right answers of one place. The student's other places answer the questions that it has left out.
-func countRight(standing map[[2]string]bool, who string) int {
-	right := map[string]bool{}
-	for key, isRight := range standing {
-		_, hasOwnAnswer := standing[[2]string{key[0], who}]
-		if isRight && (key[1] == who || !hasOwnAnswer) {
-			right[key[0]] = true
+// countRight counts the right answers, by question and place. A question is answered by the first place that has an answer to
+// it, in the order of places that is best for the student.
+func countRight(standing map[[2]string]bool) (most int) {
+	for first := range standing {
+		right, rest := 0, maps.Clone(standing)
+		for key, isRight := range standing {
+			if _, isAnswered := standing[[2]string{key[0], first[1]}]; isAnswered {
+				delete(rest, key)
+			}
+			if key[1] == first[1] && isRight {
+				right++
+			}
 		}
+		most = max(most, right+countRight(rest))
 	}
-	return len(right)
+	return most
 }
 
 // term is a series of classes with one lesson and one folder of hand-ins.

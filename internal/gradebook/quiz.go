@@ -119,8 +119,12 @@ func (z Quiz) replay(journals []Journal) (classes []*journal.Class, sources map[
 func (z Quiz) correctRightAnswers(classes []*journal.Class, l *walkthrough.Lesson) {
 	name, today := l.NameAmong(z.Lecture.Lessons), lessonstate.OutlineOf(l)
 	for _, c := range classes {
-		for _, s := range c.CorrectRightAnswers(name, today) {
+		corrected, changed := c.CorrectRightAnswers(name, today)
+		for _, s := range corrected {
 			z.Note(fmt.Sprintf("%s step %d has another right answer than in class; that of your lesson counts", name, s.Step+1))
+		}
+		for _, s := range changed {
+			z.Note(fmt.Sprintf("check %s step %d: your lesson no longer has this question, so it counts as it was asked; to correct it, move only its [x]", name, s.Step+1))
 		}
 	}
 }
@@ -164,12 +168,9 @@ func (z Quiz) findStudents(all []*journal.Voter, sources map[string]classFile) m
 
 // enterLesson gives a student the answers of their voters, who can be none.
 func (z Quiz) enterLesson(questions []*journal.Question, student string, voters []*journal.Voter, sources map[string]classFile) {
-	if voters == nil {
-		return
-	}
-	best := journal.BestVoter(voters, questions)
+	voters = journal.Rank(voters, questions)
 	for _, q := range questions {
-		counted := z.enter(q, student, voters, best)
+		counted := z.enter(q, student, voters)
 		for _, v := range voters {
 			m := v.Marks[q]
 			if m.Counted.Choice != 0 && m.Counted.IsRight != counted.IsRight {
@@ -184,13 +185,14 @@ func (z Quiz) enterLesson(questions []*journal.Question, student string, voters 
 	}
 }
 
-// enter gives a student the answer of their best voter, or else the best one of the others. It returns that answer, zero for none.
-func (z Quiz) enter(q *journal.Question, student string, voters []*journal.Voter, best *journal.Voter) journal.Answer {
+// enter gives a student the answer of their first voter who has one, and returns it. It is zero for none.
+func (z Quiz) enter(q *journal.Question, student string, voters []*journal.Voter) journal.Answer {
+	first := slices.IndexFunc(voters, func(v *journal.Voter) bool { return v.Marks[q].Counted.Choice != 0 })
 	var attempts []journal.Attempt
 	var answers []journal.Answer
-	for _, v := range voters {
+	for i, v := range voters {
 		m := v.Marks[q]
-		if m.Counted.Choice != 0 && (v == best || best.Marks[q].Counted.Choice == 0) {
+		if i == first {
 			attempts, answers = append(attempts, journal.Attempt{Points: pointsOf(m.Counted)}), append(answers, m.Counted)
 		}
 		if m.Late.Choice != 0 {

@@ -218,8 +218,9 @@ func TestTheBetterOfTwoPlacesCountsAndTheOtherFillsItsGaps(t *testing.T) {
 		"equally many":      {"1,2,", "2,,1", "2,3"},
 	} {
 		for _, rows := range [][2]string{{c.first, c.second}, {c.second, c.first}} {
-			table, _ := gradeAnswers(t, Quiz{}, "answers.csv", fmt.Sprintf("%sDan,1,%s\nDan,2,%s\n", headings, rows[0], rows[1]))
-			if !strings.HasSuffix(table, ","+c.score+"\n") {
+			table, _ := gradeAnswers(t, Quiz{}, "answers.csv", fmt.Sprintf("%sDan,1,%s\nDan,2,%s\n", headings, rows[0], rows[1]),
+				"lecture/answers.csv", "student,place,other 1: D (right: 1)\nDan,1,2\n")
+			if !strings.HasSuffix(table, ","+c.score+",0,1\n") {
 				t.Errorf("%s, first %s: the table is\n%s", name, rows[0], table)
 			}
 		}

@@ -210,8 +210,15 @@ func (e *evidence) account() string {
 	return strings.Join(e.numbers(), " ")
 }
 
-// place returns the folders around the student's name, without those of tasks, attempts and days.
+// handInName matches the name that serve gives to the file of a task, such as anna-li+week5-task2.raft.
+var handInName = regexp.MustCompile(`\+.+-task\d+(\.\d+)?\.raft$`)
+
+// place returns the folders around the student's name, without those of tasks, attempts and days. It returns ""
+// for a hand-in of serve, whose folder is that of a lecture or a homework.
 func (e *evidence) place() string {
+	if e.Task != 0 && handInName.MatchString(filepath.Base(e.Path)) {
+		return ""
+	}
 	folders := []string{"."}
 	for i, f := range e.fields {
 		if e.isFolderAboveAnchor(i) && f.role == inPath && f.text != "" && !isContent(f.text) {

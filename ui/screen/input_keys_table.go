@@ -210,7 +210,7 @@ func unsupplied(why say.Word) Reason { return func(m *State) string { return m.S
 
 // whyNoPresenter also names the key for members, because people take "a" for "add".
 func whyNoPresenter(m *State) string {
-	why := m.T("this key is for students in a class")
+	why := m.T("this key is for the shared screen of a class")
 	if members := m.Keys.Row(keyaction.Members); members.isInBottomLine(m) && m.Keys.Allows(m, keyaction.Members.Name()) {
 		return m.Status.Join(why, m.F("%s adds a node", m.Keys.Of(keyaction.Members)))
 	}

@@ -3,6 +3,7 @@ package grader
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -199,4 +200,13 @@ func TestTheLessonCorrectsARightAnswerOfTheJournal(t *testing.T) {
 		`{"class":"c","n":6,"kind":"lesson","lesson":"week","name":"week","outline":` + string(outline) + "}\n"
 	events = strings.NewReplacer(`"n":1,`, `"n":7,`, `"n":4,`, `"n":8,`, `"n":5,`, `"n":9,`).Replace(events)
 	expectAll(t, gradeFiles(t, Flags{}, map[string]string{"hw/journal.jsonl": events}, "hw"), annaIsRight, benIsWrong, "week step 1 has another right answer")
+}
+
+func TestHandInsOfALectureAndAHomeworkAreOfOnePerson(t *testing.T) {
+	const task = "# lesson: week\n# task: 1\n# student: %s\ncrash 1\n"
+	printed := gradeFiles(t, Flags{}, map[string]string{
+		"lec/anna-li+week-task1.raft": fmt.Sprintf(task, "Anna Li"), "hw/anna-li+week-task1.raft": fmt.Sprintf(task, "Anna Li"),
+		"lec/ben-roth+week-task1.raft": fmt.Sprintf(task, "Ben Roth"),
+	}, "lec", "hw")
+	expectAll(t, printed, "(?m)^Anna Li,1,1,,$")
 }

@@ -61,16 +61,20 @@ func (c *Class) place(p placedPoll, outline lessonstate.Outline) bool {
 	return true
 }
 
-// CorrectRightAnswers takes the right answers from today's version of the lesson with a name, and returns the steps in which
-// the teacher has checked another option. It drops no answer, because the lesson can have been edited for a later term.
-func (c *Class) CorrectRightAnswers(name string, today lessonstate.Outline) (corrected []Step) {
+// CorrectRightAnswers takes the right answers from today's version of a lesson, also if that has a new name. It returns the
+// steps in which the teacher has checked another option, and those with answers that the lesson with this name has lost. It
+// drops no answer, because the lesson can have been edited for a later term.
+func (c *Class) CorrectRightAnswers(name string, today lessonstate.Outline) (corrected, changed []Step) {
 	for _, s := range c.ListSteps() {
 		version := c.lessons[s.Lesson]
-		if version.Name != name || version.Outline == nil {
+		if version.Outline == nil || !c.HasAnswers(s) {
 			continue
 		}
 		now, isSame := lessonstate.Compare(version.Outline, today).Same(s.Step)
 		if !isSame {
+			if version.Name == name {
+				changed = append(changed, s)
+			}
 			continue
 		}
 		right, isFound := lessonstate.Compare(today, version.Outline).Choice(now, today.Checked(now))
@@ -78,7 +82,7 @@ func (c *Class) CorrectRightAnswers(name string, today lessonstate.Outline) (cor
 			c.polls[s].right, corrected = right, append(corrected, s)
 		}
 	}
-	return corrected
+	return corrected, changed
 }
 
 // ListDropped returns the answers that edits have dropped, the newest edit first.

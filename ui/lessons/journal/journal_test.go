@@ -185,9 +185,17 @@ func TestAMovedCheckCorrectsTheRightAnswer(t *testing.T) {
 		"## Who?\n```question ordered\nWho?\n- [x] b\n- a\n```\n": "2",
 	} {
 		c := classWith("a", versionWith(t, who), 0, 0)
-		corrected := c.CorrectRightAnswers("quiz", versionWith(t, intro, step).Outline)
+		corrected, changed := c.CorrectRightAnswers("quiz", versionWith(t, intro, step).Outline)
 		if got := FormatChoice(c.Right(first)); got != want || (corrected != nil) != (want != "1") {
 			t.Errorf("the right answer is %s, and %v is corrected, for\n%s", got, corrected, step)
+		}
+		if (changed != nil) != (step == replaced) {
+			t.Errorf("%v has changed in\n%s", changed, step)
+		}
+		renamed := classWith("a", versionWith(t, who), 0, 0)
+		_, changed = renamed.CorrectRightAnswers("renamed", versionWith(t, step).Outline)
+		if got := FormatChoice(renamed.Right(first)); got != want || changed != nil {
+			t.Errorf("under another name, the right answer is %s, and %v has changed, for\n%s", got, changed, step)
 		}
 	}
 }

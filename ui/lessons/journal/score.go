@@ -171,21 +171,6 @@ func mark(seats []seat, due *time.Time) (m Mark) {
 	return m
 }
 
-// BestVoter chooses among the voters with one student's name. It returns the one with the most right answers, if the others
-// answer the questions that it has left out. So a second place neither takes a point, nor allows a second guess at each question.
-func BestVoter(voters []*Voter, questions []*Question) *Voter {
-	countRight := func(v *Voter) (right int) {
-		for _, q := range questions {
-			isRight := func(other *Voter) bool { return other.Marks[q].Counted.IsRight }
-			if isRight(v) || v.Marks[q].Counted.Choice == 0 && slices.ContainsFunc(voters, isRight) {
-				right++
-			}
-		}
-		return right
-	}
-	return slices.MaxFunc(voters, func(a, b *Voter) int { return cmp.Compare(countRight(a), countRight(b)) })
-}
-
 // IsLate reports whether a time is after the second of a deadline, which is nil for none. An unknown time is not late.
 func IsLate(at time.Time, due *time.Time) bool {
 	return due != nil && at.Truncate(time.Second).After(*due)
