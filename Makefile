@@ -189,6 +189,7 @@ bench:
 	go test ./internal/loopcheck $(BENCH) Verdict -benchtime 1x
 	go test ./cmd/raftviz $(BENCH) Grade -benchtime 1x
 	go test ./internal/class/sshserver $(BENCH) Followers -benchtime 40x
+	go test ./internal/class/sshserver $(BENCH) Vote -benchtime 20x
 	go test ./internal/class/sshserver $(BENCH) Presenter -benchtime 400x -count 3
 	go test ./internal/open/logs $(BENCH) Read -benchtime 2x
 	go test ./internal/open/diagnose $(BENCH) Elections -benchtime 2x
