@@ -274,8 +274,10 @@ test("taps, swipes, buttons, pasting, the size and the theme reach the program",
   const colour = light.match(/color: ?(#\w+|rgb\(.*?\))/)[0];
   await page.waitForFunction((colour) => !document.querySelector(".xterm-rows").innerHTML.includes(colour), colour);
   await page.setViewportSize({ width: 768, height: 1024 });
-  await shows(page, /^(.*\n){48,}.*q quit *$/);
+  await shows(page, /^( *\n){10,}.*█▀▀▄/); // the home screen is in the middle of the new height
   assert.match(await text(page), home);
+  await page.keyboard.press("Enter");
+  await shows(page, /^(.*\n){48,}.*\[quit\] *$/);
 });
 
 test("new emoji have two cells, and a narrower window keeps nothing of the old rows", async () => {
