@@ -206,57 +206,54 @@ func TestLegendOfMessages(t *testing.T) {
 	}{
 		"a put for two": {toEach(put, 1, 2), nil, []string{
 			"MsgApp → n1 n2 with 2/5",
-			"App → n1 n2 with 2/5",
-			"App → n1 n2",
-			"App ×2",
+			"MsgApp → n1 n2",
+			"MsgApp ×2",
 			"…",
 		}},
 		"a range of commits": {slices.Concat(toEach(commit(5), 1, 2), toEach(commit(11), 1, 2)), nil, []string{
 			"MsgApp ×4 → n1 n2, commit 5…11",
-			"App ×4 → n1 n2, commit 5…11",
-			"App ×4 → n1 n2",
-			"App ×4",
+			"MsgApp ×4 → n1 n2",
+			"MsgApp ×4",
 			"…",
 		}},
 		"only one has the put": {slices.Concat(toEach(commit(4), 1, 2), toEach(put, 1)), nil, []string{
 			"MsgApp → n1 n2, commit 4; MsgApp → n1 with 2/5",
-			"App → n1 n2, commit 4; App → n1 with 2/5",
-			"App ×3 → n1 n2",
-			"App → n1; …",
-			"App ×3",
+			"MsgApp ×3 → n1 n2",
+			"MsgApp → n1; …",
+			"MsgApp ×3",
 			"…",
 		}},
 		"a snapshot": {slices.Concat(toEach(heartbeat, 2, 3), toEach(put, 2), toEach(snapshot, 3)), nil, []string{
 			"MsgHeartbeat → n2 n3; MsgApp → n2 with 2/5; MsgSnap → n3 with 2/7",
-			"Heartbeat → n2 n3; App → n2 with 2/5; Snap → n3 with 2/7",
-			"Heartbeat → n2 n3; App → n2; Snap → n3",
-			"App → n2; Snap → n3; 2 heartbeats",
-			"App → n2; Snap → n3; …",
-			"Snap → n3; …",
-			"Snap; …",
+			"MsgHeartbeat → n2 n3; MsgApp → n2; MsgSnap → n3",
+			"MsgApp → n2 with 2/5; MsgSnap → n3 with 2/7; …",
+			"MsgApp → n2; MsgSnap → n3; 2 heartbeats",
+			"MsgApp → n2; MsgSnap → n3; …",
+			"MsgSnap → n3 with 2/7; …",
+			"MsgSnap → n3; …",
+			"MsgSnap; …",
 			"…",
 		}},
 		"a membership change": {toEach(removal, 2), nil, []string{
 			"MsgApp → n2 with 2/5 remove n1, 2/6 x=1",
-			"App → n2 with remove n1 …",
-			"App → n2",
-			"App",
+			"MsgApp → n2 with remove n1 …",
+			"MsgApp → n2",
+			"MsgApp",
+			"…",
 		}},
 		"a refusal": {slices.Concat(toEach(ack, 3), toEach(refusal, 3)), nil, []string{
 			"MsgAppResp → n3 ✓ up to 5; MsgAppResp → n3 ✗ rejected",
-			"AppResp → n3 ✓ up to 5; AppResp → n3 ✗ rejected",
-			"AppResp → n3; AppResp → n3 ✗",
-			"AppResp → n3 ✗ rejected; …",
-			"AppResp → n3 ✗; …",
-			"AppResp ✗; …",
+			"MsgAppResp → n3; MsgAppResp → n3 ✗",
+			"MsgAppResp → n3 ✗ rejected; …",
+			"MsgAppResp → n3 ✗; …",
+			"MsgAppResp ✗; …",
 			"2 messages",
 			"…",
 		}},
 		"a vote after a save": {nil, toEach(granted, 3), []string{
 			"(MsgVoteResp → n3 ✓ granted)",
-			"(VoteResp → n3 ✓ granted)",
-			"(VoteResp → n3)",
-			"(VoteResp)",
+			"(MsgVoteResp → n3)",
+			"(MsgVoteResp)",
 			"…",
 		}},
 	} {
@@ -271,12 +268,12 @@ func TestLegendOfOneMessage(t *testing.T) {
 		message         view.Message
 		labels, details []string
 	}{
-		"a put": {put, []string{"MsgApp x=1", "App x=1", "App"}, []string{
+		"a put": {put, []string{"MsgApp x=1", "MsgApp"}, []string{
 			"2/5 x=1 after 2/4, commit 4",
 			"2/5 x=1 after 2/4",
 			"2/5 x=1",
 		}},
-		"a change": {removal, []string{"MsgApp remove n1 …", "App remove n1 …", "App 2 entries", "App"}, []string{
+		"a change": {removal, []string{"MsgApp remove n1 …", "MsgApp 2 entries", "MsgApp"}, []string{
 			"2/5 remove n1, 2/6 x=1 after 2/4, commit 4",
 			"2/5 remove n1, 2/6 x=1 after 2/4",
 			"2/5 remove n1, 2/6 x=1",
@@ -284,32 +281,32 @@ func TestLegendOfOneMessage(t *testing.T) {
 			"remove n1 …",
 			"change …",
 		}},
-		"a commit": {commit(5), []string{"MsgApp commit 5", "App commit 5", "App"}, []string{
+		"a commit": {commit(5), []string{"MsgApp commit 5", "MsgApp"}, []string{
 			"no entries, after 0/0, commit 5",
 			"after 0/0, commit 5",
 			"commit 5",
 		}},
 		"an answer": {ack, []string{
 			"MsgAppResp ✓ up to 5",
-			"AppResp ✓ up to 5",
+			"MsgAppResp ✓",
 			"✓ up to 5",
 			"✓",
 		}, []string{"✓ up to 5", "✓"}},
 		"a refusal": {refusal, []string{
 			"MsgAppResp ✗ rejected",
-			"AppResp ✗ rejected",
-			"AppResp ✗",
+			"MsgAppResp ✗",
+			"✗ rejected",
 			"✗",
 		}, []string{"✗ rejected, no match at 5, hint 2/3", "✗ rejected, no match at 5", "✗ hint 2/3", "✗ rejected", "✗"}},
-		"a vote": {vote, []string{"MsgVote", "Vote"}, []string{"term 2, last entry 1/3", "term 2, last 1/3", "term 2"}},
+		"a vote": {vote, []string{"MsgVote", "MsgVo…"}, []string{"term 2, last entry 1/3", "term 2, last 1/3", "term 2"}},
 		"granted": {granted, []string{
 			"MsgVoteResp ✓ granted",
-			"VoteResp ✓ granted",
-			"VoteResp ✓",
+			"MsgVoteResp ✓",
+			"✓ granted",
 			"✓",
 		}, []string{"✓ granted", "✓"}},
-		"a heartbeat": {heartbeat, []string{"MsgHeartbeat", "Heartbeat", "Hb"}, []string{"commit 4"}},
-		"a snapshot":  {snapshot, []string{"MsgSnap 2/7", "Snap 2/7", "Snap"}, []string{"2/7 voters n1 n2 n3", "2/7 voters n1…n3", "2/7 …", "2/7"}},
+		"a heartbeat": {heartbeat, []string{"MsgHeartbeat", "MsgHe…"}, []string{"commit 4"}},
+		"a snapshot":  {snapshot, []string{"MsgSnap 2/7", "MsgSnap", "MsgSn…"}, []string{"2/7 voters n1 n2 n3", "2/7 voters n1…n3", "2/7 …", "2/7"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			checkForms(t, english.Labels(&tt.message, 1), tt.labels)
@@ -382,7 +379,7 @@ func TestNoTwoTypesHaveTheSameShortestLabel(t *testing.T) {
 	} {
 		labels := english.Labels(&view.Message{Type: kind, Index: 5}, 1)
 		shortest := labels[len(labels)-1]
-		if other, isTaken := types[shortest]; isTaken || english.Width(shortest) > len("Lead") {
+		if other, isTaken := types[shortest]; isTaken || english.Width(shortest) > len("MsgPre..") {
 			t.Errorf("%v and %v have the label %q", kind, other, shortest)
 		}
 		types[shortest] = kind

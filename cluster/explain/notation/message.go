@@ -16,12 +16,12 @@ import (
 // The widths of the entries in a long and in a short label.
 const longPayload, shortPayload = 24, 12
 
-func shortName(t raftpb.MessageType) string { return strings.TrimPrefix(t.String(), "Msg") }
-
-// abbreviations has the names for an arrow of a few columns. No two types have the same label.
-var abbreviations = map[raftpb.MessageType]string{
-	raftpb.MsgPreVote: "Pre", raftpb.MsgPreVoteResp: "Pre", raftpb.MsgHeartbeat: "Hb", raftpb.MsgHeartbeatResp: "Hb",
-	raftpb.MsgTimeoutNow: "Now", raftpb.MsgTransferLeader: "Lead", raftpb.MsgReadIndex: "Read", raftpb.MsgReadIndexResp: "Rd",
+// cutName returns the beginning of a type's name, for an arrow of a few columns. No two requests have the same one.
+func (w Writer) cutName(t raftpb.MessageType) string {
+	if t == raftpb.MsgPreVote || t == raftpb.MsgPreVoteResp {
+		return "MsgPre…"
+	}
+	return w.Clip(t.String(), len("MsgApp"))
 }
 
 func isVoteAnswer(t raftpb.MessageType) bool {
@@ -95,42 +95,29 @@ func (w Writer) Carried(entries []raftpb.Entry, width int) Text {
 	return text
 }
 
-// Labels returns raft's name with the payload: "MsgApp x=1", "App x=1", "App". count is the number of the messages for which
-// the label stands. Several have only their type and their sign in common: "App ×6".
+// Labels returns raft's name with the payload, and then a part of that: "MsgApp x=1", "MsgApp". A name can be cut, but it
+// is never replaced by another one. count is the number of the messages for which the label stands. Several have only their
+// type and their sign in common: "MsgApp ×6".
 func (w Writer) Labels(m *view.Message, count int) (forms []string) {
-	sign, payloads := w.Sign(m), w.Payload(m)
-	tiny := sign
-	if name, isLong := abbreviations[m.Type]; isLong {
-		tiny = name + sign
-	}
+	name, payloads := m.Type.String(), w.Payload(m)
 	if count > 1 {
 		payloads = []string{times(count)}
-		if m.Reject {
-			payloads[0], tiny = payloads[0]+" ✗", "✗"+times(count)
-		} else {
-			tiny = times(count)
-		}
 	}
-	long, short := m.Type.String(), shortName(m.Type)
-	if len(payloads) == 0 {
-		forms = []string{long, short}
+	if count > 1 && m.Reject {
+		payloads[0] += " ✗"
 	}
-	for i, payload := range payloads {
-		if i == 0 {
-			forms = append(forms, long+" "+payload)
-		}
-		forms = append(forms, short+" "+payload)
-		if isAck := i == 0 && m.Type == raftpb.MsgAppResp && sign == "✓" && count == 1; isAck { // its index says more than its name
-			return append(forms, payloads...)
-		}
+	for _, payload := range payloads {
+		forms = append(forms, name+" "+payload)
 	}
-	if needsSign := m.Reject || isVoteAnswer(m.Type); len(payloads) > 0 && count == 1 && !needsSign {
-		forms = append(forms, short)
+	isKnownBySign := m.Type == raftpb.MsgAppResp || m.Type == raftpb.MsgVoteResp // it answers the arrow beside it
+	switch sign := w.Sign(m); {
+	case count > 1, isKnownBySign && payloads != nil:
+		return append(forms, payloads...)
+	case sign != "" && payloads != nil:
+		return append(forms, w.cutName(m.Type)+sign)
+	default:
+		return slices.Compact(append(forms, name, w.cutName(m.Type)+sign))
 	}
-	if tiny != "" {
-		forms = append(forms, tiny)
-	}
-	return forms
 }
 
 // Details returns what a list says after the name of a message: "2/5 x=1 after 2/4, commit 4".
@@ -208,5 +195,5 @@ func (w Writer) DetailedLabels(m *view.Message) []string {
 		span := writeRange(positionOf(&m.Entries[0]), positionOf(&m.Entries[len(m.Entries)-1]))
 		details = slices.Insert(details, formsWithPosition, w.phrase("%s after %s", span.String(), w.Position(m.LogTerm, m.Index)))
 	}
-	return say.Each(details, func(text string) string { return shortName(m.Type) + " " + text })
+	return say.Each(details, func(text string) string { return m.Type.String() + " " + text })
 }

@@ -49,26 +49,24 @@ func (w Writer) WaitingMessagesOf(n *view.Node, counts view.MessageCounts, width
 type detail int
 
 const (
-	withPrefix detail = iota // MsgAppResp → n3 ✓ up to 5
-	withValues               // AppResp → n3 ✓ up to 5
-	withNames                // App ×4 → n1 n2
-	withRanges               // App ×8 → n1…n4
-	withCount                // App ×4
+	withPayload detail = iota // MsgApp → n2 with 2/5 remove n1, 2/6 x=1
+	withValues                // MsgAppResp → n3 ✓ up to 5
+	withNames                 // MsgApp ×4 → n1 n2
+	withRanges                // MsgApp ×8 → n1…n4
+	withCount                 // MsgApp ×4
 )
 
-// Narrower lists leave out "Msg", and the values. So the rows of a narrow column all look alike.
-const minPrefixWidth, minValuesWidth = 24, 23
+// minValuesWidth is the least width of a list with values. So the rows of a narrow column all look alike.
+const minValuesWidth = 23
 
 func (w Writer) fitBatches(batches []batch, width int) Text {
 	if len(batches) == 0 {
 		return nil
 	}
 	slices.SortStableFunc(batches, func(a, b batch) int { return cmp.Compare(a.rank, b.rank) })
-	first := withPrefix
+	first := withPayload
 	if width < minValuesWidth {
 		first = withNames
-	} else if width < minPrefixWidth {
-		first = withValues
 	}
 	return w.fit(width, w.withReceivers(batches, first), w.withoutReceivers(batches))
 }
@@ -164,10 +162,7 @@ func (w Writer) writeBatches(batches []batch, d detail) Text {
 }
 
 func (w Writer) writeBatch(b *batch, d detail) Text {
-	head := shortName(b.name)
-	if d == withPrefix {
-		head = b.name.String()
-	}
+	head := b.name.String()
 	if b.count > len(b.to) || d == withCount && b.count > 1 {
 		head += " " + times(b.count)
 	}
@@ -210,7 +205,7 @@ func (w Writer) writeValues(b *batch, d detail) Text {
 	case isProposal && b.sample == nil:
 		return nil
 	case b.sample == nil, !isProposal && b.rank != changeRank:
-	case d == withPrefix:
+	case d == withPayload:
 		carried = w.Carried(b.sample, longPayload)
 	default:
 		carried = w.Carried(b.sample, shortPayload)

@@ -2,7 +2,7 @@
 // It knows nothing of panes: a caller gives a width, and gets the longest form that fits.
 //
 // A form is true of each item that it covers. A value that differs between these items is a range, such as "commit 5…11". A
-// list that does not fit loses its least important items first, and says so: "Snap → n5; 4 heartbeats", "Snap → n5; …".
+// list that does not fit loses its least important items first, and says so: "MsgSnap → n5; 4 heartbeats", "MsgSnap → n5; …".
 // A count has its noun, and a range covers the whole list.
 //
 // legend_test.go has each form.

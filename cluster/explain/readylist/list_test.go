@@ -27,7 +27,7 @@ func TestAHardStateHasOnlyItsNewValues(t *testing.T) {
 	for want, now := range map[string]raftpb.HardState{
 		"commit 5":                {Term: 2, Vote: 3, Commit: 5},
 		"term 3 vote n3":          {Term: 3, Vote: 3, Commit: 4},
-		"term 3 vote –":           {Term: 3, Commit: 4},
+		"term 3 no vote":          {Term: 3, Commit: 4},
 		"term 2 vote n3 commit 4": before,
 	} {
 		l, steps := listOf(view.Ready{Hard: before}, view.Ready{}, view.Ready{Hard: now})

@@ -1,8 +1,8 @@
 package readylist
 
 import (
-	"fmt"
 	"slices"
+	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
@@ -121,37 +121,32 @@ func (r Row) SayFold(steps Steps, last Row, count int) say.Sayer {
 	return say.New("%d Readies with only heartbeats", count)
 }
 
-// fitHardState returns the first form that fits, or else the last one.
-func fitHardState(w notation.Writer, forms []say.Sayer, width int) (text notation.Text) {
-	for _, form := range forms {
-		if text = (notation.Text{{Text: w.Say(form)}}); w.Width(text[0].Text) <= width {
-			break
-		}
-	}
-	return text
-}
-
-func sayHardState(hs raftpb.HardState, changed hardChange) []say.Sayer {
-	var vote any = view.NodeID(hs.Vote)
-	if hs.Vote == 0 {
-		vote = "–"
-	}
-	var whole, short, shortest []any
-	if changed.term {
-		whole, short = append(whole, say.New("term %d", hs.Term)), append(short, fmt.Sprint("t", hs.Term))
-		shortest = slices.Clone(short)
-	}
-	if changed.vote {
-		text := say.New("vote %v", vote)
-		whole, short = append(whole, text), append(short, text)
-		shortest = append(shortest, fmt.Sprint("v:", vote))
-	}
-	if changed.commit {
-		whole, short = append(whole, say.New("commit %d", hs.Commit)), append(short, fmt.Sprint("c", hs.Commit))
-		shortest = append(shortest, fmt.Sprint("c", hs.Commit))
-	}
-	if whole == nil {
+// fitHardState returns the new values of a HardState. A cut sign stands for the last ones, if they do not fit.
+func fitHardState(w notation.Writer, values []*say.Text, width int) notation.Text {
+	if len(values) == 0 {
 		return nil
 	}
-	return []say.Sayer{say.Join(whole, " "), say.Join(short, " "), say.Join(shortest, " ")}
+	words := say.Each(values, func(value *say.Text) string { return w.Say(value) })
+	text := strings.Join(words, " ")
+	for len(words) > 0 && w.Width(text) > width {
+		words = words[:len(words)-1]
+		text = strings.TrimSpace(strings.Join(words, " ") + " …")
+	}
+	return notation.Text{{Text: text}}
+}
+
+func sayHardState(hs raftpb.HardState, changed hardChange) (values []*say.Text) {
+	if changed.term {
+		values = append(values, say.New("term %d", hs.Term))
+	}
+	switch {
+	case changed.vote && hs.Vote == 0:
+		values = append(values, say.New("no vote"))
+	case changed.vote:
+		values = append(values, say.New("vote %v", view.NodeID(hs.Vote)))
+	}
+	if changed.commit {
+		values = append(values, say.New("commit %d", hs.Commit))
+	}
+	return values
 }

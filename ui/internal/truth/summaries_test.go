@@ -214,7 +214,7 @@ func weigh(m *view.Message) int {
 
 var (
 	leftOutText = regexp.MustCompile(`(?:^|; )(?:(\d+) (heartbeat|more message|message)s?|…)$`)
-	batchText   = regexp.MustCompile(`^(?:Msg)?(\w+)(?: ×(\d+))?(?: → (` + ringNodes + `))?(?: (✗|✓))?(?: rejected| granted)?,? ?(.*)$`)
+	batchText   = regexp.MustCompile(`^Msg(\w+)(?: ×(\d+))?(?: → (` + ringNodes + `))?(?: (✗|✓))?(?: rejected| granted)?,? ?(.*)$`)
 )
 
 // findMessagesFault checks a list of messages. Those in afterSave must stand in brackets.

@@ -19,7 +19,7 @@ type (
 	valuesKey  *view.Message
 )
 
-// Labels returns the labels of one message, from long to short: "MsgApp x=1", "App x=1", "App".
+// Labels returns the labels of one message, from long to short: "MsgApp x=1", "MsgApp".
 func Labels(f *frame.Frame, m *view.Message) []string {
 	return memo.Get(cacheFor(f, m), labelsKey(m), func() []string { return slices.Clip(Of(f).Labels(m, 1)) })
 }

@@ -90,7 +90,6 @@ var Table = []Sign{
 	{"beat", "", "", "the leader's heartbeat timer: it sends heartbeats when the count reaches its limit"},
 	{"check  chk", "", `\b(check|chk)\b`, "the leader's timer of CheckQuorum: at its end, a leader without answers from a quorum steps down"},
 	{"stale", "", "", "a leader that does not know of a newer one yet, or a read of an old value"},
-	{"App  Hb  Pre", "", `\b(App|AppResp|Hb|Pre|Vote|Heartbeat)\b`, "types of messages without Msg: MsgApp, MsgHeartbeat and MsgPreVote"},
 	{"I lead", "", "", "a heartbeat, without numbers"},
 	{"final", "", "", "committed, without numbers: the entry can never change"},
 	{"match  next", "", `\bmatch\b`, "the last entry that a member has acknowledged to the leader, and the one that the leader sends next"},

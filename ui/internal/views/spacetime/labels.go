@@ -14,12 +14,11 @@ import (
 	"raftviz/ui/paint"
 )
 
-// A label that is shorter than minClearLabel is only a sign or an abbreviation. A label that covers other lines is at most
-// maxCoveringLabel wide.
-const minClearLabel, maxCoveringLabel = 5, 24
+// maxCoveringLabel is the width of the longest label that covers other lines.
+const maxCoveringLabel = 24
 
 // drawLabels writes on each arrow the label of its message. A label covers the lines that cross its arrow only if there is no
-// room for a clear one between them.
+// room for more than the name between them.
 func (p *picture) drawLabels() {
 	for i := range p.arrows {
 		a := &p.arrows[i]
@@ -28,7 +27,7 @@ func (p *picture) drawLabels() {
 		}
 		start, length := p.longestLine(a, (*cell).isPlainLine)
 		words := p.labelFor(a, length-2)
-		if grid.Width(words) < minClearLabel {
+		if grid.Width(words) <= len(a.Type.String()) {
 			from, across := p.longestLine(a, (*cell).isLineOrCrossing)
 			if longer := p.labelFor(a, min(across-2, maxCoveringLabel)); longer != words || words == "" {
 				start, length, words = from, across, longer
@@ -61,7 +60,7 @@ func (p *picture) labelsOf(a *arrow) []string {
 	case a.isPlain() && len(a.Entries) > 0:
 		const width = 26
 		entries := notation.Carried(a.Entries, width).String()
-		return append([]string{"MsgApp " + entries, "App " + entries}, labels...)
+		return append([]string{"MsgApp " + entries}, labels...)
 	}
 	return labels
 }

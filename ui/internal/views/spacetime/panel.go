@@ -107,7 +107,7 @@ func (p *picture) drawParagraph(c grid.Canvas, y int, text string) int {
 // legend has the meaning of the signs, the most important first. "┊" must be the last one: see legendOf.
 var legend = []legendSign{
 	{"✓", "accepted", paint.Good}, {"✗", "failed", paint.Bad}, {"╳", "lost", paint.Bad},
-	{"▼", "goes down", paint.Dim}, {"Hb", "heartbeat", paint.Heartbeat},
+	{"▼", "goes down", paint.Dim},
 	{"★", "leads", paint.Leader}, {"┃", "while it leads", paint.Text},
 	{"◆", "candidate", paint.Candidate}, {"◇", "pre-candidate", paint.Candidate},
 	{"░", "snapshot", paint.Snapshot}, {"±", "configuration", paint.Accent},
