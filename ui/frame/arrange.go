@@ -134,10 +134,9 @@ const (
 
 // wantsBoxes reports whether a view has the cluster above its detail, if there is room.
 func (s *Screen) wantsBoxes() bool {
-	isDetail := s.Page == LogsPage || s.Page == ProgressPage || s.Page == KeyValuePage
 	usesRow := !s.PrefersRing || s.Lesson > 0 // a lesson can mark nodes and messages
 	lessonAllowsIt := !s.Presented && s.LessonDetail.HasReady()
-	return isDetail && usesRow && lessonAllowsIt && !s.isRecording()
+	return s.listRows() > 0 && usesRow && lessonAllowsIt && !s.isRecording()
 }
 
 // clusterAbove gives the spare rows of the views logs, progress and kv to the boxes of the nodes and to the messages. It
@@ -179,31 +178,42 @@ const (
 	minSpareSteps = 8
 )
 
-// ownRows returns the rows that the logs, the progress or the stores keep while other panes share their view, and whether these
-// rows are enough. The length of a list does not change the rows, so the panes move only when it outgrows them.
-func (s *Screen) ownRows(body grid.Rect) (rows int, areEnough bool) {
-	needed := s.Detail
-	switch {
-	case s.Page == LogsPage:
-		rows = max(usualLogs, body.H*3/5)
-	case s.Page == ProgressPage && body.W < minBesideConfig:
-		rows = needed + usualConfig
-	case s.Page == ProgressPage:
-		rows = max(needed, body.H/3)
-	case storesWidth(body.W, s.Nodes) > 0:
-		rows, needed = max(usualStores, body.H/3), needed/2
-	default:
-		rows = min(stackedStores, body.H-partRows)
+// listRows returns the usual height of the logs, the progress or the stores, and 0 for other views. A longer list scrolls.
+func (s *Screen) listRows() int {
+	switch s.Page {
+	case LogsPage:
+		return usualLogs
+	case KeyValuePage:
+		return stackedStores
+	case ProgressPage:
+		members := s.Nodes + (s.Nodes+1)/2 // half of them can have a remark
+		return aroundMembers + members + wrappedFacts*rowIf(s.W < FullWidth)
 	}
-	return rows, needed <= rows
+	return 0
+}
+
+// ownRows returns the rows that the logs, the progress or the stores keep while other panes share their view.
+func (s *Screen) ownRows(body grid.Rect) int {
+	switch rows := s.listRows(); {
+	case s.Page == LogsPage:
+		return max(rows, body.H*3/5)
+	case s.Page == ProgressPage && body.W < minBesideConfig:
+		return rows + usualConfig
+	case s.Page == ProgressPage:
+		return max(rows, body.H/3)
+	case storesWidth(body.W, s.Nodes) > 0:
+		return max(usualStores, body.H/3)
+	default:
+		return max(rows, body.H*3/5)
+	}
 }
 
 // cutSpareRows gives the rows that the views logs, progress and kv do not need to the logs or the events, and to the Ready.
 func (s *Screen) cutSpareRows(body grid.Rect, panes *[Panes]grid.Rect) (rest, ready grid.Rect) {
-	hasOnlyList := s.Detail > 0 && s.Lesson == 0 && panes[NodesPane].Empty()
+	hasOnlyList := s.listRows() > 0 && s.Lesson == 0 && panes[NodesPane].Empty()
 	isWanted := hasOnlyList && s.hasFrames() && !s.Unknown.Has(view.FactReady)
-	own, areEnough := s.ownRows(body)
-	if !isWanted || !areEnough || body.H-own < partRows {
+	own := s.ownRows(body)
+	if !isWanted || body.H-own < partRows {
 		return body, grid.Rect{}
 	}
 	other, least, wanted := LogsPane, minSpareLogs, body.H/2
@@ -225,7 +235,6 @@ func (s *Screen) cutSpareRows(body grid.Rect, panes *[Panes]grid.Rect) (rest, re
 const (
 	aroundMembers      = 8 // the rows of the progress pane besides one row for each member
 	tightAroundMembers = 6 // the same on a small screen
-	aroundOtherLeader  = 3 // a blank row, the leader's name and the head of its table
 	wrappedFacts       = 6 // the additional rows for the texts about the majority on a narrow screen
 	usualConfig        = 8
 	minConfig          = 4
@@ -245,7 +254,7 @@ func arrangeProgress(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
 		body, panes[LogsPane] = above(body, max(body.H/2, min(n.detail, body.H*2/3)))
 	}
 	if hasRows := body.H >= n.detail+usualConfig; body.W < minPair || body.W < minBands && hasRows {
-		least := n.nodes + tightAroundMembers + max(n.leaders-1, 0)*(n.nodes+aroundOtherLeader)
+		least := n.nodes + tightAroundMembers
 		wanted := max(n.nodes+aroundMembers, body.H*2/3, min(n.detail, body.H-usualConfig))
 		rows := max(min(wanted, body.H-minConfig), least)
 		if body.H-rows < titledConfig {
@@ -286,7 +295,7 @@ func arrangeKeyValue(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
 	}
 	rows := (body.H + 1) / 2 // the stores have one more row of headings
 	if body.H < lowPage {
-		rows = min(rows, lowStores, max(n.stores, body.H/2))
+		rows = min(rows, lowStores)
 	}
 	panes[StoresPane], panes[OperationsPane] = above(body, rows)
 }

@@ -103,13 +103,6 @@ func (s *Screen) lessonBoxHeight(p plan, rows int) int {
 	return clamp((p.picture.H-least)/rows, flatBoxHeight, voteBoxHeight)
 }
 
-// growLessonCaption gives a long caption the lowest rows of the arrows, because a page has none to keep free. No pane moves.
-func (l *Layout) growLessonCaption(s *Screen) {
-	arrows := &l.Panes[MessagesPane]
-	more := clamp(s.Status-l.Status.H, 0, arrows.H)
-	arrows.H, l.Status.Y, l.Status.H = arrows.H-more, l.Status.Y-more, l.Status.H+more
-}
-
 // placeLessonTable has the table above a Ready with all its fields. The row of the faults moves neither of them.
 func (l *Layout) placeLessonTable(s *Screen, body grid.Rect) {
 	const fewRows, manyRows = 4, 11
@@ -190,9 +183,6 @@ const maxSlideWidth, maxSlideHeight = 120, 35
 func computeSlide(s Screen) Layout {
 	whole := grid.Rect{W: s.W, H: s.H}
 	s.W, s.H = min(s.W, maxSlideWidth), min(s.H, maxSlideHeight)
-	if s.Slide.HasCaptionAsText {
-		s.Status = 0
-	}
 	l := compute(s)
 	if l.TooSmall {
 		return l
@@ -201,11 +191,11 @@ func computeSlide(s Screen) Layout {
 		l.Lesson, l.Status = above(l.Lesson, 1)
 		l.Status = l.Status.Intersect(grid.Rect{X: s.pictureTitle(), W: s.W - 2*s.pictureTitle(), H: s.H})
 	}
-	for _, r := range append(l.parts(), &l.Header, &l.Tabs, &l.Lesson, &l.Status, &l.Faults, &l.Foot, &l.Panes[TimelinePane]) {
+	for _, r := range append(l.parts(), &l.Header, &l.Alert, &l.Playing, &l.Tabs, &l.Lesson, &l.Status, &l.Faults, &l.Foot, &l.Panes[TimelinePane]) {
 		r.X += (whole.W - s.W) / 2
 		r.Y += (whole.H - s.H) / 2
 	}
-	l.Screen = whole
+	l.Screen, l.Address.W = whole, whole.W
 	_, l.Keys = below(whole, 1)
 	return l
 }

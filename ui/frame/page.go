@@ -1,6 +1,7 @@
 package frame
 
 import (
+	"cmp"
 	"slices"
 
 	"raftviz/cluster/say"
@@ -49,20 +50,16 @@ type page struct {
 // arrangement is a function that divides the space of a view between its panes.
 type arrangement func(body grid.Rect, n needs, panes *[Panes]grid.Rect)
 
-// needs says how much a view has to show. detail is Screen.Detail at the width of the screen.
+// needs says how much a view has to show.
 type needs struct {
-	nodes, leaders, detail int
-	compared, stores       int
-	// title is the result of pictureTitle.
-	title int
+	// nodes is at least 1. title is the result of pictureTitle.
+	nodes, title int
+	// detail is the result of listRows.
+	detail int
 }
 
 func (s *Screen) needs() needs {
-	n := needs{nodes: max(s.Nodes, 1), leaders: s.Leaders, detail: s.Detail, compared: s.Compared, stores: s.Stores, title: s.pictureTitle()}
-	if s.Page == ProgressPage && s.W < FullWidth {
-		n.detail += wrappedFacts
-	}
-	return n
+	return needs{nodes: max(s.Nodes, 1), title: s.pictureTitle(), detail: s.listRows()}
 }
 
 // arrangement returns how the view of the screen divides its space.
@@ -109,22 +106,35 @@ func PagesOf(recorded bool) []Page {
 
 func (p Page) String() string { return string(pages[p].name) }
 
+// shortNames has the names that a narrow top bar uses for two views.
+var shortNames = map[Page]say.Word{ClusterPage: "row", SpaceTimePage: "time"}
+
+// ShortName returns the name of the view in a narrow top bar.
+func (p Page) ShortName() say.Word { return cmp.Or(shortNames[p], pages[p].name) }
+
 // About describes the view. %v stands for the selected node.
 func (p Page) About() say.Word { return pages[p].about }
 
 // Main returns the pane that the view always shows.
 func (p Page) Main() Pane { return pages[p].main }
 
-// ViewNames returns the names by which a user can ask for a view: those of the pages, and that of the ring.
-func ViewNames() []string { return append(say.Each(PagesOf(false), Page.String), ringlayout.ViewName) }
+// ViewNames returns the names by which a user can ask for a view: those of the pages, that of the ring, and the short ones.
+func ViewNames() []string {
+	short := []string{string(ClusterPage.ShortName()), string(SpaceTimePage.ShortName())}
+	return slices.Concat(say.Each(PagesOf(false), Page.String), []string{ringlayout.ViewName}, short)
+}
 
 // ParsePage returns the view with that name. It also finds the ring, and the view that only recordings have.
 func ParsePage(name string) (p Page, ok bool) {
 	if name == ringlayout.ViewName {
 		return ClusterPage, true
 	}
-	i := slices.IndexFunc(pages[:], func(p page) bool { return string(p.name) == name })
-	return Page(max(i, 0)), i >= 0
+	for p := range AllPages {
+		if p.String() == name || string(p.ShortName()) == name {
+			return p, true
+		}
+	}
+	return 0, false
 }
 
 // Pane is a part of the screen. Several views may have the same pane.

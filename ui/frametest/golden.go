@@ -67,7 +67,7 @@ func RequireEqual(t *testing.T, g *grid.Grid) {
 func Panes(f *frame.Frame, w, h int, draw Draw) *grid.Grid {
 	g := grid.New(w, h)
 	f.HitAreas = f.HitAreas[:0]
-	l := frame.Compute(frame.Screen{W: w, H: h, Nodes: len(f.Nodes()), Leaders: len(f.View().Leaders()), Page: f.Page, ShowsCode: draw[frame.EventsPane] == nil, Zoom: f.Zoom, Detail: f.DetailRows(), Status: 1})
+	l := frame.Compute(frame.Screen{W: w, H: h, Nodes: len(f.Nodes()), Page: f.Page, ShowsCode: draw[frame.EventsPane] == nil, Zoom: f.Zoom})
 	for p, draw := range draw {
 		if r := l.Panes[p]; !r.Empty() {
 			draw(f, g.Canvas().Sub(r))

@@ -76,7 +76,7 @@ func TestEachPageOfTheCourseHasWholeFrames(t *testing.T) {
 		visitPictures(t, l.Name, func(_ string, s *lessonScreen) {
 			screen, f := s.M.View(), s.Probe.Drawn()
 			size := s.M.Layout().Screen
-			checkFrames(t, screen, scene.DrawnLayout(f, size.W, size.H), f.HitAreas)
+			checkFrames(t, screen, scene.Layout(f, size.W, size.H), f.HitAreas)
 		})
 	}
 }
@@ -84,7 +84,7 @@ func TestEachPageOfTheCourseHasWholeFrames(t *testing.T) {
 func TestFramesAreClosedAndNothingCoversANode(t *testing.T) {
 	visitRandomSteps(t, func(f *frame.Frame, w, h int, _ bool) {
 		screen := drawInto(f, w, h).Render(grid.Plain())
-		checkFrames(t, screen, scene.DrawnLayout(f, w, h), f.HitAreas)
+		checkFrames(t, screen, scene.Layout(f, w, h), f.HitAreas)
 	})
 }
 
@@ -93,7 +93,7 @@ func TestAStepMovesNoPanel(t *testing.T) {
 	growing := []frame.Page{frame.LogsPage, frame.ProgressPage, frame.KeyValuePage}
 	var first []frame.Panel
 	visitRandomSteps(t, func(f *frame.Frame, w, h int, isFirst bool) {
-		l := scene.DrawnLayout(f, w, h)
+		l := scene.Layout(f, w, h)
 		if isFirst {
 			first = l.Panels()
 		}

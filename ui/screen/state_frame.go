@@ -63,7 +63,7 @@ func (m *Model) Frame() *frame.Frame {
 	worksOnLoop := HasLoopKeys(m) || m.Finding.ShowsHarm(&m.State)
 	f.OffersLoop = !worksOnLoop && m.Viewer.HasOwnLoop() && whyFixed(&m.State) == "" && !m.HasLesson()
 	f.ShowsCode = f.ShowsCode || m.HasLesson() // also in a picture without the text
-	f.NeedsWholeCaption = m.Finding.IsShown(&m.State) || m.Status.Caption().Advice != "" && m.Status.Caption().Text == f.Status.Note
+	f.HasLongCaptions, f.Advice = m.Finding.IsShown(&m.State), m.Status.Advice()
 	for _, t := range m.tools {
 		t.Show(&m.State, f)
 	}

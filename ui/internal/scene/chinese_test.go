@@ -29,16 +29,21 @@ func chineseFrame(members int) *frame.Frame {
 	return f
 }
 
+// belowPanes returns the rows from the header on, without the keys.
+func belowPanes(f *frame.Frame, w, h int) string {
+	return drawInto(f, w, h).Rows(Layout(f, w, h).Header.Y, h-1).Render(grid.Plain())
+}
+
 // TestScreensHaveTheirOwnLanguage draws an English and a Chinese screen in turn.
 func TestScreensHaveTheirOwnLanguage(t *testing.T) {
 	english, chinese := sampleFrame(3), sampleFrame(3)
 	chinese.Language = lang.Chinese
-	english.Page, chinese.Page = frame.EventsPage, frame.EventsPage // without boxes, the header has the term
+	english.Page, chinese.Page = frame.EventsPage, frame.EventsPage // without boxes, the foot has the term
 	for range 2 {
-		if s := headerAndStatus(english, 120, 40); !strings.Contains(s, "term 2") || strings.Contains(s, "任期") {
+		if s := belowPanes(english, 120, 40); !strings.Contains(s, "term 2") || strings.Contains(s, "任期") {
 			t.Errorf("the English screen shows\n%s", s)
 		}
-		if s := headerAndStatus(chinese, 120, 40); !strings.Contains(s, "任期 2") || strings.Contains(s, "term") {
+		if s := belowPanes(chinese, 120, 40); !strings.Contains(s, "任期 2") || strings.Contains(s, "term") {
 			t.Errorf("the Chinese screen shows\n%s", s)
 		}
 	}

@@ -2,36 +2,62 @@ package scene
 
 import (
 	"fmt"
+	"strconv"
 	"strings"
 
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/grid"
 	"raftviz/ui/paint"
 )
 
-// clock returns the cluster's clock for the header: "tick 7". It adds the ticks that single nodes have got since the clock
-// has moved: "tick 7 (n1 +2)".
-func clock(f *frame.Frame) []paint.Piece {
-	ps := []paint.Piece{paint.Label(f.T("tick ")), paint.In(paint.Strong, fmt.Sprint(f.View().Tick))}
+// drawClock draws the tick and the step, each in its own columns. The step is in the colour of a warning while it is an older one.
+func drawClock(f *frame.Frame, c grid.Canvas, place grid.Rect) {
+	tick, step := place, place
+	tick.W = place.W / 2
+	step.X, step.W = tick.Right(), place.W-tick.W
+	if !f.Recorded() {
+		drawCounter(c.Sub(tick), f.T("tick "), paint.In(paint.Strong, fmt.Sprint(f.View().Tick)))
+	}
+	number := paint.In(paint.Strong, strconv.Itoa(f.View().Step))
+	if f.Past() {
+		number.Style = paint.Warn
+	}
+	drawCounter(c.Sub(step), f.T("step "), number)
+}
+
+// drawCounter draws a blank, a label and a number. A long number takes its columns from the end of the label.
+func drawCounter(c grid.Canvas, label string, number paint.Piece) {
+	c.Text(0, 0, paint.Dim, " "+label)
+	x := min(1+grid.Width(label), c.W()-len(number.Text))
+	end := c.Text(x, 0, number.Style, number.Text)
+	if end < c.W()-1 { // in a border, the last column can be a corner
+		c.Text(end, 0, paint.Text, " ")
+	}
+}
+
+// formatExtraTicks names the ticks that single nodes have got since the clock has moved: "ticks: n1 +2". It returns nil for none.
+func formatExtraTicks(f *frame.Frame) []paint.Piece {
 	extra, isExact := extraTicks(f)
 	var counts []string
 	for _, n := range f.View().Nodes {
-		switch {
-		case extra[n.ID] == 0 || n.Remote:
-		case isExact:
-			counts = append(counts, fmt.Sprintf("%s +%d", f.Node(n.ID), extra[n.ID]))
-		default:
-			counts = append(counts, f.Node(n.ID)+" +…")
+		if extra[n.ID] == 0 || n.Remote {
+			continue
 		}
+		count := "…"
+		if isExact {
+			count = strconv.Itoa(extra[n.ID])
+		}
+		counts = append(counts, f.Node(n.ID)+" +"+count)
 	}
 	const maxNamed = 2
 	if len(counts) > maxNamed {
 		counts = append(counts[:maxNamed], "…")
 	}
-	if counts == nil || f.Lesson != nil { // a lesson ticks single nodes to set its scene
-		return ps
+	if counts == nil {
+		return nil
 	}
-	return append(ps, paint.Label(" ("+strings.Join(counts, ", ")+")"))
+	return []paint.Piece{paint.Label(f.T("ticks: ") + strings.Join(counts, ", "))}
 }
 
 // extraTicks counts the ticks of each node that belong to no round, since the clock has moved. isExact is false if that is too

@@ -47,14 +47,18 @@ func TestTheClusterViewHasEachFactOnce(t *testing.T) {
 	lacks(t, screen, "in flight", "next n2", "#15", "save-wal", "stage 1", "MustSync", "on disk", "events ─", "open the call")
 }
 
-func TestWithoutBoxesTheHeaderHasTheLeaderAndTheTerm(t *testing.T) {
+func TestWithoutBoxesTheFootHasTheLeaderAndTheTerm(t *testing.T) {
 	f := answering(t)
 	f.Page = frame.EventsPage
-	column(t, usual(f), "├─ leader ★ n3 +term 2")
+	column(t, usual(f), "\n╰─.* leader ★ n3 +term 2")
 }
 
 func TestTheHeaderExplainsTwoLeaders(t *testing.T) {
-	column(t, usual(ledByN3(t, "isolate 3", "until leader != 3 && leader != 0")), "├─ leaders n., n3 in terms 3, 2: allowed")
+	f := ledByN3(t, "isolate 3", "until leader != 3 && leader != 0")
+	column(t, drawInto(f, 160, 24).Render(grid.Plain()), "├─.* leaders n., n3 in terms 3, 2: allowed")
+	column(t, smallest(f), "├─.* leaders n. n3 ")
+	f.Page = frame.EventsPage
+	column(t, usual(f), "╰─.* leaders n., n3 in terms 3, 2: allowed")
 }
 
 func TestALargeScreenAddsTheTableAndTheDisks(t *testing.T) {
@@ -204,7 +208,7 @@ func TestTheHeaderNamesALeaderInAnotherProcess(t *testing.T) {
 			*n = view.Node{ID: 3, Remote: true, Role: view.Leader, Term: 2}
 		}
 	})
-	column(t, usual(f), "├─ leader ☆ n3")
+	column(t, usual(f), "├─.* leader ☆ n3")
 }
 
 func TestAnAnswerThatOnlyTellsTheTermConfirmsNothing(t *testing.T) {

@@ -76,7 +76,7 @@ func TestTheHeaderNamesAllLeadersBesideViolations(t *testing.T) {
 	f := frametest.Of(t, frame.ClusterPage, frametest.Divided()...)
 	f.Title, f.About = "lesson", "seed 1"
 	f.View().Violations = []*view.Violation{{Property: view.StateMachineSafety}, {Property: view.ElectionSafety}}
-	if row := headerRow(f, 80); !strings.Contains(row, "leaders n1 n2  ") {
+	if row := headerRow(f, 120); !strings.Contains(row, "leaders n1 n2  ✗ state-machine-safety +1") {
 		t.Errorf("the header is %s", row)
 	}
 }

@@ -29,7 +29,7 @@ func TestEveryMessageOfFiveNodesTravelsAt80x24(t *testing.T) {
 
 func TestAShortArrowHasItsLabelBesideIt(t *testing.T) {
 	f := frametest.Of(t, frame.ClusterPage, "cluster nodes=5", "settle", "campaign 1", "ready 1", "deliver 1->2", "ready 2")
-	column(t, smallest(f), `│◀·+●─+┤ VoteResp ✓ granted`)
+	column(t, smallest(f), `│◀·+●─+┤ MsgVoteResp ✓`)
 }
 
 func TestMessagesWithoutALaneAreCountedAndCanBeSelected(t *testing.T) {

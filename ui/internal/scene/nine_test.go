@@ -29,8 +29,8 @@ func TestNineNodesOnASmallScreen(t *testing.T) {
 			if page == frame.ClusterPage { // its picture has both
 				wanted = []string{lead.String() + " ★", "▶ "}
 			}
-			if page == frame.ReadyPage && status.Note != "" { // the result can need both rows, and the stages say what is next
-				wanted[1] = status.Note[len(status.Note)-7:]
+			if page != frame.ClusterPage && (name == "three rows" || name == "a breakpoint") { // they leave no room for the next step
+				wanted[1] = strings.TrimSpace(status.Note[len(status.Note)-7:])
 			}
 			for _, want := range wanted {
 				if !strings.Contains(got, want) {
@@ -46,8 +46,9 @@ func TestSmallHeaderHasLeaderAndViolations(t *testing.T) {
 	f := sampleFrame(9)
 	f.Page, f.Newest, f.Upcoming = frame.EventsPage, 1_000_000, ""
 	f.View().Violations = []*view.Violation{{Property: view.StateMachineSafety}, {Property: view.ElectionSafety}}
-	head := headerRow(f, 80)
-	for _, want := range []string{"◀ step 214", "tick 37", "✗ state-machine-safety +", "★ n2"} {
+	top, _, _ := strings.Cut(drawInto(f, 80, 24).Render(grid.Plain()), "\n")
+	head := top + "\n" + belowPanes(f, 80, 24)
+	for _, want := range []string{"◀", "step 214", "tick 37", "✗ state-machine-safety +", "★ n2"} {
 		if !strings.Contains(head, want) {
 			t.Errorf("the header does not show %q: %q", want, head)
 		}

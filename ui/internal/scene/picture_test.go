@@ -208,7 +208,7 @@ func TestATallStatusHidesNoPartThatIsSet(t *testing.T) {
 				}
 				end := "word end"
 				if rows > 2 {
-					end = `word ?… +" more`
+					end = `word ?… +press " for the rest`
 				}
 				column(t, smallest(f), "(?s)"+end+".*   Snapshot ")
 			}

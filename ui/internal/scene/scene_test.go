@@ -42,8 +42,8 @@ func TestSmallScreenSaysWhatIsWrong(t *testing.T) {
 		change func(*view.View)
 		want   []string
 	}{
-		{func(*view.View) {}, []string{"leader ★ n2", "term 2", "◀ step 214"}},
-		{func(v *view.View) { v.Violations = []*view.Violation{{Property: view.ElectionSafety}} }, []string{"leader ★ n2", "✗ violated"}},
+		{func(*view.View) {}, []string{"leader ★ n2", "tick 37", "step 214"}},
+		{func(v *view.View) { v.Violations = []*view.Violation{{Property: view.ElectionSafety}} }, []string{"step 214", "✗ violated"}},
 	} {
 		tt.change(f.View())
 		head, _, _ := strings.Cut(drawInto(f, frame.MinWidth, frame.MinHeight).Render(grid.Plain()), "\n")

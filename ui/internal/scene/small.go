@@ -1,40 +1,43 @@
 package scene
 
 import (
-	"slices"
-
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/paint"
 )
 
-// smallHeader draws the first row of a small screen: who leads, the term and the step. At the right it
-// has what is wrong, if anything is, and whether the schedule plays.
-func smallHeader(f *frame.Frame, c grid.Canvas, hasBoxes bool) {
-	forms, _ := facts(f, hasBoxes)
-	facts := forms[0]
-	if f.Past() && !f.Recorded() {
-		facts = [][]paint.Piece{facts[1], facts[2], facts[0][:3], facts[3]} // in the order of the present, without the newest step
+// smallHeader draws the first row of a screen without frames, left of the clock. It has what is wrong, or else who leads, and
+// the sign for playing. The command that brings a student back comes before these.
+func smallHeader(f *frame.Frame, c grid.Canvas, l *frame.Layout) {
+	const signColumns = 2
+	x, end := 1, l.Clock.X-signColumns
+	if len(f.Breakpoints) > 0 && l.Panes[frame.TimelinePane].Empty() { // the timeline would name them
+		c.Text(0, 0, paint.Accent, frame.BreakSign)
 	}
-	play := playingWithoutQuorum(playing(f), 0)
-	choices := safety(f)
-	wrong := choices[len(choices)-1]
-	if wrong[0].Style != paint.Bad {
-		wrong = nil
+	if f.InClass && !l.IsSmall {
+		x = paint.Write(c, x, 0, end, paint.In(paint.Strong, f.About)) + 2
+	} else if f.WayBack != "" {
+		x = c.Text(x, 0, paint.Dim, f.WayBack) + 2
 	}
-	if style, texts := trouble(f); wrong == nil && texts != nil {
-		wrong = []paint.Piece{paint.In(style, texts[len(texts)-1])}
+	if x > end+2 {
+		l.Clock = grid.Rect{}
+		return
 	}
-	right := slices.Concat(wrong, []paint.Piece{paint.Plain(" ")}, play)
-	end := paint.WriteRight(c, c.W()-1, 0, right...)
-	facts = slices.DeleteFunc(facts, func(fact []paint.Piece) bool { return fact == nil })
-	if f.WayBack != "" {
-		facts = slices.Insert(facts, 0, []paint.Piece{paint.Label(f.WayBack)})
+	paint.Write(c, x, 0, end-1, formatSmallState(f, l).within(end-1-x)...)
+	drawPlaying(f, c.Sub(grid.Rect{X: end, W: signColumns, H: 1}), onlySign(formatPlaying(f)))
+}
+
+// formatSmallState returns the one fact for which smallHeader has room.
+func formatSmallState(f *frame.Frame, l *frame.Layout) forms {
+	switch alert, note := alerts(f), formatNote(f, l); {
+	case isWrong(alert[0]):
+		return withNote(alert, note)
+	case f.Recorded():
+		return forms{formatTime(f), paint.CellOf(paint.Strong, f.Clock(f.At))}
+	case hasBoxes(l):
+		return note
 	}
-	for i := range facts[1:] {
-		facts[i+1] = slices.Concat([]paint.Piece{paint.Plain("  ")}, facts[i+1])
-	}
-	paint.Write(c, 1, 0, end-1, paint.Fitting(end-2, facts...)...)
+	return leaderAndTerm(f)
 }
 
 // tooSmall draws the text for a screen that is too small for everything else.

@@ -1,6 +1,8 @@
 package scene
 
 import (
+	"regexp"
+	"strings"
 	"testing"
 
 	"raftviz/ui/frame"
@@ -8,13 +10,35 @@ import (
 	"raftviz/ui/grid"
 )
 
-// The header describes the cluster only if the top bar has not.
-func TestATopBarWithoutARowDescribesNothing(t *testing.T) {
+func TestEachWidthHasTheNamesOfAllViewsBesideTheClock(t *testing.T) {
+	tab := regexp.MustCompile(`\b([1-9]) ?([a-z-]+)`)
+	for _, ring := range []bool{false, true} {
+		f := frametest.Of(t, frame.LogsPage, "cluster")
+		f.Ring = ring
+		for w := frame.FullWidth; w <= 130; w++ {
+			row, _, _ := strings.Cut(Draw(f, w, 24).Render(grid.Plain()), "\n")
+			tabs, clock, _ := strings.Cut(row, " tick ")
+			names := tab.FindAllStringSubmatch(tabs, -1)
+			if len(names) != int(frame.Pages) || !strings.Contains(clock, " step ") || strings.Contains(row, "…") {
+				t.Fatalf("%d columns have the top bar %q", w, row)
+			}
+			for i, name := range names {
+				if p, ok := frame.ParsePage(name[2]); !ok || int(p) != i {
+					t.Errorf("with %d columns, %q is not the name of view %s", w, name[2], name[1])
+				}
+			}
+		}
+	}
+}
+
+func TestACutCaptionKeepsItsAdviceAndOffersTheRest(t *testing.T) {
 	f := frametest.Of(t, frame.ClusterPage, "cluster")
-	for rows, want := range []bool{false, true} {
-		bar := grid.New(160, 1).Canvas().Sub(grid.Rect{W: 160, H: rows})
-		if got := drawTopBar(f, bar, &frame.Layout{HasFrames: true}); got != want {
-			t.Errorf("with %d rows, the cluster is described: %v", rows, got)
+	f.Advice = "按 R 重启。Then go on."
+	f.Status = frame.Status{Note: strings.Repeat("A long text. ", 20) + f.Advice, Explains: true}
+	screen := Draw(f, 80, 24).Render(grid.Plain())
+	for _, want := range []string{"A long text.", "…", "Then go on.", `press " for the rest`} {
+		if !strings.Contains(screen, want) {
+			t.Errorf("the screen lacks %q:\n%s", want, screen)
 		}
 	}
 }

@@ -2,7 +2,6 @@ package scene
 
 import (
 	"slices"
-	"strings"
 
 	"raftviz/cluster/explain/why"
 	"raftviz/cluster/nodefacts"
@@ -168,31 +167,14 @@ func withMissing(f *frame.Frame, what, since string) []string {
 
 // withTrouble joins the results of the functions safety and trouble. It keeps the text of safety only if that is at least
 // as serious, because a green "safe" would look as if the cluster was healthy.
-func withTrouble(safe [][]paint.Piece, style grid.Style, texts []string) [][]paint.Piece {
-	choices := say.Each(texts, func(text string) []paint.Piece { return []paint.Piece{paint.In(style, text)} })
+func withTrouble(safe forms, style grid.Style, texts []string) forms {
+	choices := forms(say.Each(texts, func(text string) []paint.Piece { return []paint.Piece{paint.In(style, text)} }))
 	if safe[0][0].Style != paint.Bad && safe[0][0].Style != style {
 		return choices
 	}
-	gap, shortest := []paint.Piece{paint.Plain("  ")}, choices[len(choices)-1]
+	shortest := choices[len(choices)-1]
 	for i := range choices { // the name of a property says more than the details of the trouble
-		choices[i] = slices.Concat(safe[0], gap, choices[i])
+		choices[i] = joinTexts(safe[0], choices[i])
 	}
-	return append(choices, slices.Concat(safe[len(safe)-1], gap, shortest))
-}
-
-// playingWithoutQuorum changes the text of the function playing for a cluster that cannot commit
-// entries. The text is not green then, and a narrow screen shows only its symbol.
-func playingWithoutQuorum(play []paint.Piece, columns int) []paint.Piece {
-	if len(play) == 0 {
-		return nil
-	}
-	sign := play[0]
-	if sign.Style == paint.Good {
-		sign.Style = paint.Warn
-	}
-	if columns >= wideHeader {
-		return append([]paint.Piece{sign}, play[1:]...)
-	}
-	sign.Text, _, _ = strings.Cut(sign.Text, " ")
-	return []paint.Piece{sign}
+	return append(choices, joinTexts(safe[len(safe)-1], shortest), safe[len(safe)-1])
 }

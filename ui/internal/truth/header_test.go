@@ -93,7 +93,7 @@ func headerFactChecks() checks {
 		" of %d":               fact(namesNewestStep),
 		"others reached term ": fact(func(s *statement) bool { return s.leader().Term < headerTerm(s) && term.holds(s) }),
 		" in term %d":          fact(func(s *statement) bool { return s.leader().Term == s.number(0) }),
-		"no leader  ":          fact(func(s *statement) bool { return s.leader() == nil }),
+		"no leader":            fact(func(s *statement) bool { return s.leader() == nil }),
 		"leaders ": fact(func(s *statement) bool {
 			all := func(separator string) bool {
 				return labels(func(*statement) any { return s.nodesWhere(leads, separator) }).holds(s)

@@ -83,6 +83,9 @@ func (s *Row) SetEcho(line string) { s.echo = line }
 // Caption returns the last caption. A note can have replaced it.
 func (s *Row) Caption() Caption { return s.caption }
 
+// Advice returns the advice of the last caption, as Explain writes it.
+func (s *Row) Advice() string { return joinChinese(s.caption.Advice) }
+
 // SetCaption notes what the last caption is about.
 func (s *Row) SetCaption(c Caption) { s.caption = c }
 
@@ -175,8 +178,10 @@ func (s *Row) Refuse(why string) bool {
 
 // Explain shows a text for a newcomer next to the last command. In Chinese, no space follows a sentence.
 func (s *Row) Explain(text string) {
-	s.status.Explains, s.status.Note = true, strings.ReplaceAll(text, "。 ", "。")
+	s.status.Explains, s.status.Note = true, joinChinese(text)
 }
+
+func joinChinese(text string) string { return strings.ReplaceAll(text, "。 ", "。") }
 
 // ShowExplanation is Explain without the last command.
 func (s *Row) ShowExplanation(text string) {

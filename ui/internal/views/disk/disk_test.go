@@ -161,7 +161,7 @@ func BenchmarkDraw(b *testing.B) {
 	l.PowerLost.Records = 6666
 	f.Disk.Listing = l
 	g := grid.New(200, 60)
-	at := frame.Compute(frame.Screen{W: 200, H: 60, Nodes: 3, Page: frame.DiskPage, Status: 1})
+	at := frame.Compute(frame.Screen{W: 200, H: 60, Nodes: 3, Page: frame.DiskPage})
 	for p, draw := range panes {
 		b.Run(p.String(), func(b *testing.B) {
 			b.ReportAllocs()

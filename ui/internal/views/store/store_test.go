@@ -224,7 +224,7 @@ func BenchmarkDraw(b *testing.B) {
 	}
 	f.At, f.Newest = 200_000, 200_000
 	g := grid.New(200, 60)
-	at := frame.Compute(frame.Screen{W: 200, H: 60, Nodes: 3, Page: frame.KeyValuePage, Status: 1})
+	at := frame.Compute(frame.Screen{W: 200, H: 60, Nodes: 3, Page: frame.KeyValuePage})
 	for p, draw := range panes {
 		b.Run(p.String(), func(b *testing.B) {
 			b.ReportAllocs()
