@@ -19,6 +19,9 @@ import (
 // by is negative.
 func move(by int) Action {
 	return func(m *Model) {
+		if moveInTick(m, by) {
+			return
+		}
 		if m.Viewer.Pane() == frame.NodesPane && showsTable(m) { // the nodes have their own keys
 			m.Viewer.Focus(frame.EventsPane)
 		}

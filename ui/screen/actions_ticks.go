@@ -56,7 +56,7 @@ func previousTick(m *Model) {
 	m.LookAt(ticksummary.Begin(m.Viewer.Kept(), m.Viewer.At()))
 }
 
-// previousReady opens the first Ready of a whole tick that has more than heartbeats, and otherwise goes to the previous Ready.
+// previousReady opens the highlighted Ready of a whole tick, and otherwise goes to the previous Ready.
 // The command skips heartbeats, but they are all that most ticks have to show.
 func previousReady(m *Model) {
 	if m.trail.retrace(m, byReady) {
@@ -68,14 +68,29 @@ func previousReady(m *Model) {
 	if tick != nil {
 		earlier = slices.DeleteFunc(tick.Readies, func(rd ticksummary.Ready) bool { return rd.Step == m.Viewer.At() })
 	}
-	switch {
-	case len(earlier) > 0 && tick.Phase == ticksummary.Ended && m.Viewer.ByTicks():
-		openReady(m, earlier[ticksummary.FirstNews(earlier)].Step)
+	switch highlighted := m.Viewer.Content().TickRow; {
+	case highlighted > 0 && highlighted < m.Viewer.At():
+		openReady(m, highlighted)
 	case len(earlier) > 0 && isBetweenHeartbeats:
 		openReady(m, earlier[len(earlier)-1].Step)
 	default:
 		look("prev")(m)
 	}
+}
+
+// moveInTick moves the highlight in the table of a tick by a number of Readies. It reports whether the arrow keys belong to
+// that table.
+func moveInTick(m *Model, by int) bool {
+	f, l := m.Viewer.Content(), m.Layout()
+	table := l.TickTable(f)
+	hasKeys := f.Focus == frame.NodesPane || f.Focus == table
+	if table == frame.NoPane || f.TickRow == 0 || !hasKeys {
+		return false
+	}
+	row := min(max(f.Tick.Find(f.TickRow)+by, 0), len(f.Tick.Readies)-1)
+	m.Viewer.SelectTickRow(f.Tick.Readies[row])
+	m.announceNode()
+	return true
 }
 
 // readyAfterHeartbeats returns the step of the next Ready of the tick, if the shown step takes one with only heartbeats.
@@ -98,7 +113,7 @@ func openReady(m *Model, step int) {
 	m.LookAt(step)
 }
 
-// clickTickBox goes to a Ready in the list of the box, or to a column of its chart.
+// clickTickBox goes to a Ready in the table of a tick, or to a column of its chart.
 func clickTickBox(m *Model, item frame.Item) {
 	if item.Node != 0 {
 		openReady(m, item.Step)

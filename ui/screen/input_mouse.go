@@ -129,7 +129,7 @@ func (pt *pointer) click(m *Model, x, y int) {
 	case s.Pane == frame.TimelinePane:
 		pt.dragged = slices.DeleteFunc(slices.Clone(f.HitAreas), func(a frame.HitArea) bool { return a.Pane != frame.TimelinePane || a.Rect.Empty() })
 		pt.drag(m, x)
-	case s.Pane == frame.FieldsPane && s.Item.Kind == frame.Moment:
+	case s.ClickOnly && s.Item.Kind == frame.Moment && f.Page == frame.ClusterPage:
 		clickTickBox(m, s.Item)
 	default:
 		clickItem(m, f, s, x, y)

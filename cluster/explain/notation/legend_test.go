@@ -288,6 +288,7 @@ func TestLegendOfOneMessage(t *testing.T) {
 		}},
 		"an answer": {ack, []string{
 			"MsgAppResp ✓ up to 5",
+			"MsgAppResp ✓ 5",
 			"MsgAppResp ✓",
 			"✓ up to 5",
 			"✓",

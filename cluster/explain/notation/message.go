@@ -95,6 +95,14 @@ func (w Writer) Carried(entries []raftpb.Entry, width int) Text {
 	return text
 }
 
+// Name returns the name of a message.
+func (w Writer) Name(m *view.Message) string { return m.Type.String() }
+
+// NamedLabels returns the Labels of a message that have both its name and a payload.
+func (w Writer) NamedLabels(m *view.Message) []string {
+	return slices.DeleteFunc(w.Labels(m, 1), func(label string) bool { return !strings.HasPrefix(label, w.Name(m)+" ") })
+}
+
 // Labels returns raft's name with the payload, and then a part of that: "MsgApp x=1", "MsgApp". A name can be cut, but it
 // is never replaced by another one. count is the number of the messages for which the label stands. Several have only their
 // type and their sign in common: "MsgApp ×6".
@@ -108,6 +116,9 @@ func (w Writer) Labels(m *view.Message, count int) (forms []string) {
 	}
 	for _, payload := range payloads {
 		forms = append(forms, name+" "+payload)
+	}
+	if isAck := m.Type == raftpb.MsgAppResp && w.Sign(m) == "✓"; isAck && count == 1 && !m.Partial {
+		forms = slices.Insert(forms, 1, name+" ✓ "+number(m.Index))
 	}
 	isKnownBySign := m.Type == raftpb.MsgAppResp || m.Type == raftpb.MsgVoteResp // it answers the arrow beside it
 	switch sign := w.Sign(m); {

@@ -1,12 +1,16 @@
 package readycause
 
-import "raftviz/cluster/view"
+import (
+	"raftviz/cluster/view"
+)
 
 // Call is the last call into raft that has filled a Ready.
 type Call struct {
 	Step int
 	// Message is the message that raft has got from another node, nil for any other call.
 	Message *view.Message
+	// Function is the name of the function of raft, such as "Step" or "Tick".
+	Function string
 	// IsOnly is set if no earlier call can have added to the Ready.
 	IsOnly bool
 }
@@ -17,7 +21,7 @@ func (f Finder) LastCall(id view.NodeID, rd *view.Ready, steps int) (call Call, 
 	if last == nil {
 		return Call{}, false
 	}
-	call = Call{Step: last.Step, IsOnly: isOnly}
+	call = Call{Step: last.Step, Function: last.Call.Method.String(), IsOnly: isOnly}
 	if m := inputOf(f.h, last).message; m != nil && m.From != m.To {
 		call.Message = m
 	}

@@ -199,41 +199,53 @@ func checkUnfoldedTable(t *testing.T, r *run, takes []take) {
 	names := say.Each(rows, func(row string) string { return readyName.FindStringSubmatch(row)[1] })
 	requireSameRows(t, "the table", names, say.Each(takes, take.name))
 	for i, k := range takes {
-		cells := slices.Repeat([]string{"·"}, 5)
-		if row := []rune(rows[i]); row[starts[0]] != '(' { // else the row names only fields without a column
-			for c := range cells {
-				cells[c] = strings.TrimSpace(string(row[starts[c]:starts[c+1]]))
-			}
-		}
-		o, rd := k.node.Outline(), k.step.Events[0].Ready()
-		areTrue := []bool{
-			isHardStateCell(cells[0], k), findEntriesFault(cells[1], o.Entries, k.replaced) == "", findMessagesFault(cells[2], rd.Messages, rd.PeerResponses()) == "",
-			findEntriesFault(cells[3], o.CommittedEntries, nil) == "", findSnapshotFault(cells[4], rd.Snapshot) == "",
-		}
-		if c := slices.Index(areTrue, false); c >= 0 {
-			t.Fatalf("step %d: %q is false in\n%s\nraft had %+v after %v", k.step.Step, cells[c], rows[i], k.node.Waiting, k.hardBefore)
-		}
+		checkCells(t, rows[i], starts, k)
 	}
 }
 
-// isHardStateCell reports whether the values of a cell make the new HardState from the one before.
+// checkCells compares the five fields in a row with the Ready of a take. starts has their columns, and the end of the row.
+func checkCells(t *testing.T, line string, starts []int, k take) {
+	t.Helper()
+	cells := slices.Repeat([]string{"·"}, 5)
+	if row := []rune(line); row[starts[0]] != '(' { // else the row names only fields without a column
+		for c := range cells {
+			cells[c] = strings.TrimSpace(string(row[starts[c]:starts[c+1]]))
+		}
+	}
+	o, rd := k.node.Outline(), k.step.Events[0].Ready()
+	areTrue := []bool{
+		isHardStateCell(cells[0], k), findEntriesFault(cells[1], o.Entries, k.replaced) == "", findMessagesFault(cells[2], rd.Messages, rd.PeerResponses()) == "",
+		findEntriesFault(cells[3], o.CommittedEntries, nil) == "", findSnapshotFault(cells[4], rd.Snapshot) == "",
+	}
+	if c := slices.Index(areTrue, false); c >= 0 {
+		t.Fatalf("step %d: %q is false in\n%s\nraft had %+v after %v", k.step.Step, cells[c], line, k.node.Waiting, k.hardBefore)
+	}
+}
+
+// isHardStateCell reports whether the values of a cell make the new HardState from the one before. A cut sign stands for
+// further new values.
 func isHardStateCell(cell string, k take) bool {
 	if !k.node.Waiting.Hard || cell == "·" {
 		return !k.node.Waiting.Hard && cell == "·"
 	}
-	hard := k.hardBefore
+	hard, want := k.hardBefore, k.node.Outline().Hard
 	for pattern, field := range map[*regexp.Regexp]*uint64{termInCell: &hard.Term, voteInCell: &hard.Vote, commitInCell: &hard.Commit} {
 		if found := pattern.FindStringSubmatch(cell); found != nil {
 			*field, _ = strconv.ParseUint(found[1], 10, 64) // no vote is 0
 		}
 	}
-	return hard == k.node.Outline().Hard
+	if !strings.HasSuffix(cell, "…") {
+		return hard == want
+	}
+	isTrue := (!termInCell.MatchString(cell) || hard.Term == want.Term) && (!voteInCell.MatchString(cell) || hard.Vote == want.Vote)
+	votesAgain := want.Vote != 0 && want.Term != k.hardBefore.Term && !voteInCell.MatchString(cell)
+	return isTrue && (hard != want || votesAgain)
 }
 
 var (
-	termInCell   = regexp.MustCompile(`^t(?:erm )?(\d+)`)
-	voteInCell   = regexp.MustCompile(`vote n?(\S)`)
-	commitInCell = regexp.MustCompile(`c(?:ommit )?(\d+)`)
+	termInCell   = regexp.MustCompile(`^term (\d+)`)
+	voteInCell   = regexp.MustCompile(`no vote|vote n(\d)`)
+	commitInCell = regexp.MustCompile(`commit (\d+)`)
 )
 
 // checkFolds checks that each Ready has its row, or is counted among the heartbeats.

@@ -10,11 +10,10 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/caption/ticksummary"
-	"raftviz/ui/internal/truth/texts"
 	"raftviz/ui/internal/views/tickbox"
 )
 
-// This file checks the title, the chart and the Readies in the box of a tick. ticks_test.go has the words in its rows.
+// This file checks the title and the chart in the box of a tick. ticks_test.go has the words in its rows.
 
 func init() {
 	speakers = append(speakers, &speaker{name: "ticks, the box", source: []string{"ui/internal/views/tickbox/"}, steps: 10, speak: drawTickBox, checks: tickBoxChecks()})
@@ -40,7 +39,7 @@ func drawTickBox(m *moment) {
 	narrow := &drawnBox{before: box.before}
 	m.listen(topic{asked: "the timers beside the Ready", more: narrow}, func() {
 		g := grid.New(39, 5)
-		tickbox.DrawTimers(f, g.Canvas(), false)
+		tickbox.DrawTimers(f, g.Canvas())
 		narrow.rows = rowsOf(g)
 	})
 }
@@ -63,17 +62,16 @@ func (s *statement) repeatsWork() bool {
 func tickBoxChecks() checks {
 	isTick := fact(func(s *statement) bool { return s.v.Tick == s.int(0) && !s.repeatsWork() })
 	return checks{
-		"tick %d": isTick, "tick %d, unfinished": isTick, "after tick %d": isTick,
+		"tick %d": isTick, "tick %d, unfinished": isTick, "tick %d, afterwards": isTick,
 		"election timers": fact(func(s *statement) bool { return s.step(min(s.tickBox().before+1, s.at)).Tick == s.v.Tick }),
 		"with the rest of tick %d": fact(func(s *statement) bool {
 			return s.step(s.tickBox().before+1).Tick == s.int(0) && s.int(0) == s.v.Tick-1
 		}),
 		"timer":         fact(chartIsTrue),
-		"Readies":       fact(listsReadies),
-		"for %s #%d":    fact(func(s *statement) bool { return s.firstNewsOfTick() == fmt.Sprintf("%s #%d", s.text(0), s.int(1)) }),
+		"%s by %s":      fact(showsResets),
 		"timers":        prediction(timersRunOutAsShown),
 		"%d more nodes": fact(func(s *statement) bool { return len(s.timerRows())+s.int(0) == len(s.v.Nodes) }),
-	}.and(wording(", ", "%d more", "only its last %d steps", "the charts end at tick %d", "slow disk", "too many steps", "pre-vote", "stalled", "campaigns", "leads", "down", "tick back", "counters", texts.Within("Ready", "press"), texts.Within("Ready", ", or"), texts.Within("Ready", "for the first"), texts.Within("Ready", "for all")))
+	}.and(wording("only its last %d steps", "the charts end at tick %d", "slow disk", "too many steps", "pre-vote", "stalled", "campaigns", "leads", "down", "tick back", "counters"))
 }
 
 // timerRows returns the row of each node that the box shows.
@@ -107,31 +105,22 @@ func timersRunOutAsShown(s *statement) bool {
 	return true
 }
 
-// firstNewsOfTick names the first Ready of the summary that has more than heartbeats.
-func (s *statement) firstNewsOfTick() string {
-	for at := s.tickBox().before + 1; at <= s.at; at++ {
-		if rd := s.step(at).NewReady(); rd != nil {
-			return fmt.Sprintf("%v #%d", s.step(at).Node, rd.Number)
-		}
-	}
-	return ""
-}
+var resetText = regexp.MustCompile(`(\d+)→0 (?:by )?(Msg\w+)`)
 
-// listsReadies compares the list with the steps that take a Ready.
-func listsReadies(s *statement) bool {
-	var want []string
-	for at := s.tickBox().before + 1; at <= s.at; at++ {
-		if rd := readyTakenIn(s.step(at)); rd != nil {
-			want = append(want, fmt.Sprintf("%v #%d", s.step(at).Node, rd.Number))
+// showsResets looks for a delivery that has reset the timer, for each row that names one.
+func showsResets(s *statement) bool {
+	for n, row := range s.timerRows() {
+		said := resetText.FindStringSubmatch(row)
+		isReset := func(step *view.Step) bool {
+			was, now := s.step(step.Step-1).View.Node(n.ID), step.View.Node(n.ID)
+			isDelivery := step.Kind == view.KindDeliver && step.Node == n.ID && step.Message.Type.String() == said[2]
+			return isDelivery && fmt.Sprint(was.ElectionElapsed) == said[1] && now.ElectionElapsed == 0
+		}
+		if said != nil && (n.ElectionElapsed > 0 || !s.anyStep(s.tickBox().before+1, s.at, isReset)) {
+			return false
 		}
 	}
-	row, _, _ := strings.Cut(string(s.tickBox().rows[len(s.v.Nodes)+2]), "press")
-	shown := strings.Count(row, "#")
-	list := "Readies " + strings.Join(want[:shown], ", ")
-	if shown < len(want) {
-		list += fmt.Sprintf(", %d more", len(want)-shown)
-	}
-	return strings.Contains(row+" ", list+" ")
+	return true
 }
 
 // chartIsTrue compares each sign of the chart with the steps that have the clock of its column.

@@ -6,6 +6,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/caption/subject"
+	"raftviz/ui/internal/caption/ticksummary"
 )
 
 // This file moves the heavy frame. Package subject has the rules.
@@ -15,7 +16,7 @@ func (s *selection) Selected() view.NodeID { return s.selected }
 
 // Choice returns the selected node, and how it was selected.
 func (s *selection) Choice() subject.Choice {
-	return subject.Choice{Framed: s.selected, Pinned: s.pinned, Chosen: s.chosen, Asked: s.asked, Skimmed: s.skimmed, Page: s.page}
+	return subject.Choice{Framed: s.selected, Pinned: s.pinned, Chosen: s.chosen, Asked: s.asked, Skimmed: s.skimmed, Row: s.tickRow, Page: s.page}
 }
 
 // RestoreChoice returns to an earlier choice. A pinned node stays.
@@ -49,7 +50,7 @@ func (s *selection) SelectNode(id view.NodeID) {
 // SelectByHand is SelectNode for a choice of the user. The frame stays there until they step.
 func (s *selection) SelectByHand(id view.NodeID) {
 	s.SelectNode(id)
-	s.chosen = true
+	s.chosen, s.tickRow = true, 0
 }
 
 // PinNode selects a node and pins it. With 0, it ends the pin, and selects the node that has acted last.
@@ -67,6 +68,12 @@ func (s *selection) SelectRow(row frame.Item) {
 		s.SelectNode(row.Node)
 	}
 	s.skimmed = false
+}
+
+// SelectTickRow highlights a Ready in the table of the tick, and selects its node.
+func (s *selection) SelectTickRow(rd ticksummary.Ready) {
+	s.SelectByHand(rd.Node)
+	s.tickRow = rd.Step
 }
 
 // NotePace notes whether the way from the step `before` has passed heartbeats. isSingle is set if the user has asked for

@@ -58,7 +58,9 @@ type Choice struct {
 	Asked view.NodeID
 	// Skimmed is set if the user has come to the shown step by running many steps: see SkimmedAfter.
 	Skimmed bool
-	Page    frame.Page
+	// Row is the step of the Ready that the user has last chosen in the table of a tick, 0 for none.
+	Row  int
+	Page frame.Page
 }
 
 // Subject is what the screen is about.
@@ -129,6 +131,7 @@ func (c Choice) showsRequest() bool { return c.Chosen && !c.Pinned && c.Asked !=
 func (s Subject) Show(f *frame.Frame) {
 	f.Selected, f.Pinned, f.Skims = s.in.Framed, s.in.Pinned, s.in.skims()
 	f.Acting, f.Ready, f.KeepsReady, f.IsReadyOfTick = s.Node, s.Ready, s.KeepsReady, s.IsOfTick
+	f.TickRow = s.in.rowOfTick(s.Node)
 }
 
 // stays reports whether the frame has stayed on its node, whichever node has acted.

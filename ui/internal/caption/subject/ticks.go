@@ -59,16 +59,33 @@ func (s Situation) readyOfTick(id view.NodeID) []*view.Step {
 	if !s.isAboutTick() || s.Plays || s.InLesson {
 		return nil
 	}
-	main, n := s.Tick.MainReady(id), s.view().Node(id)
-	if main == nil || n.BusyLane() != view.NoLane || n.ReadyWaiting || n.StalledLane() != view.NoLane {
+	n := s.view().Node(id)
+	hasNews := s.Tick.MainReady(id) != nil || s.hasChosenRow() && n.Up
+	if !hasNews || n.BusyLane() != view.NoLane || n.ReadyWaiting || n.StalledLane() != view.NoLane {
 		return nil
 	}
-	return frame.ReadySteps(s.Kept.Step, id, s.Oldest, s.endOfReady(s.Kept.Step(main.Step)))
+	return frame.ReadySteps(s.Kept.Step, id, s.Oldest, s.endOfReady(s.Kept.Step(s.rowOfTick(id))))
+}
+
+// hasChosenRow reports whether the user has chosen a Ready of the shown tick, and has not chosen another node since.
+func (s Situation) hasChosenRow() bool {
+	return s.Tick.Find(s.Row) >= 0 && s.Chosen && s.Node() == s.Kept.Step(s.Row).Node
+}
+
+// rowOfTick returns the step of the highlighted Ready in the table of the tick, 0 for none. id is the node of the subject.
+func (s Situation) rowOfTick(id view.NodeID) int {
+	switch {
+	case s.Tick == nil:
+		return 0
+	case s.hasChosenRow():
+		return s.Row
+	}
+	return s.Tick.Highlight(id)
 }
 
 // endOfReady returns the last step that works on the Ready which a step has taken.
 func (s Steps) endOfReady(take *view.Step) int {
-	end, rd := take.Step, take.NewReady()
+	end, rd := take.Step, take.Events[0].Ready()
 	for at := end + 1; at <= min(s.At, take.Step+frame.LookBack-1); at++ {
 		switch step := s.Kept.Step(at); {
 		case step.Node != take.Node:

@@ -93,6 +93,14 @@ func (r *Row) GaveWayTo(peer view.NodeID) bool {
 // HasTimers reports whether the node is up, and its timers are known.
 func (r *Row) HasTimers() bool { return hasTimers(r.Now) }
 
+// Timers returns the state of a node's timers, and what has stopped or reset them.
+func (s *Summary) Timers(r *Row) []Change {
+	if !hasTimers(r.Now) {
+		return nil
+	}
+	return s.withTimers(r, nil)
+}
+
 // withTimers adds the state of a node's timers to its other changes.
 func (s *Summary) withTimers(r *Row, all []Change) []Change {
 	add := func(text *say.Text) {
@@ -178,10 +186,18 @@ func (r *Row) roles() *say.Text {
 	return say.New("%s", say.Join(way, "→"))
 }
 
+// LastReset returns the message that has reset the election timer in the tick, if that timer is still at 0. Else it returns nil.
+func (r *Row) LastReset() *view.Message {
+	if r.Now.ElectionElapsed > 0 || r.RanOut || r.Now.Role == view.Leader {
+		return nil
+	}
+	return r.ResetBy
+}
+
 // electionTimer tells of the timer of a node that does not lead. isAlone is set if the row has room for the cause of a reset.
 func (r *Row) electionTimer(isAlone bool) *say.Text {
 	was, n := r.Was, r.Now
-	isReset := r.ResetBy != nil && n.ElectionElapsed == 0 && !r.RanOut
+	isReset := r.LastReset() != nil
 	switch {
 	case isReset && !isAlone:
 		return say.New("timer %d→0", r.ResetAt)

@@ -32,9 +32,8 @@ type Summary struct {
 	Rows []Row
 	// Waves are the messages that have ended in the steps, or are in flight after them.
 	Waves []Wave
-	// Readies are the Readies that the nodes have taken, in their order. HasReadies is set if there is one.
-	Readies    []Ready
-	HasReadies bool
+	// Readies are the Readies that the nodes have taken, in their order.
+	Readies []Ready
 	// Chart has the recent ticks, oldest first. The last column is for After.Tick.
 	Chart []Column
 }
@@ -46,16 +45,11 @@ type Ready struct {
 	Number         uint64
 	Step           int
 	OnlyHeartbeats bool
-	// changesRole is set if it is the node's first Ready in a new role.
-	changesRole bool
+	// Reaction is that to the node's inputs since its previous Ready.
+	Reaction
 	// place and isRare are its rank in the notation. Only a tick that has ended has them.
 	place  int
 	isRare bool
-}
-
-// FirstNews returns the index of the first Ready that has more than heartbeats, or else 0.
-func FirstNews(readies []Ready) int {
-	return max(0, slices.IndexFunc(readies, func(rd Ready) bool { return !rd.OnlyHeartbeats }))
 }
 
 // Phase says which part of a tick a summary has.
@@ -89,6 +83,14 @@ type Row struct {
 	// Each of these is the last such event of the node, nil for none. Refusal is that of a campaign after a timeout.
 	Refusal, SteppedDown, AbortedTransfer, AppliedSnapshot, Ignored *view.Event
 
+	// Unanswered are the messages that the node has got, and that have led to no Ready in the summary. Rest is its reaction
+	// to these, and to its other inputs after its last Ready.
+	Unanswered []*view.Message
+	Rest       Reaction
+
+	// pending and untaken are the reaction and the messages that wait for the node's next Ready.
+	pending Reaction
+	untaken []*view.Message
 	// way has the roles, and also "down". It begins with the state before them, or with "timeout".
 	way []any
 	// tickedAt is the step of the tick for which Ticked is the state.
@@ -99,8 +101,6 @@ type Row struct {
 	wentDown, started, missedTick bool
 	// hasJoined is set if the node did not exist before the first step.
 	hasJoined bool
-	// hasNewRole is set from a change of the role until the node takes a Ready.
-	hasNewRole bool
 	// wonTerm is the last term that the node has won, 0 for none.
 	wonTerm uint64
 	// endedBy is the message that has made the node a follower after its last campaign, nil for none. endedRole is the role
@@ -218,6 +218,7 @@ func Of(kept *history.Kept, before, last int) *Summary {
 	}
 	s.HasRest = from < last && kept.Step(from+1).Tick < s.After.Tick
 	for i := range s.Rows {
+		s.Rows[i].closeInputs()
 		s.Rows[i].explainCheck(kept)
 		s.Rows[i].countCutTicks(kept, s.After)
 	}
@@ -252,6 +253,7 @@ func (s *Summary) addStep(before *view.View, step *view.Step) {
 	if r == nil || !hasTimers(was) || !hasTimers(now) {
 		return
 	}
+	r.addInput(step, was, now)
 	if campaigns(step, was, now) {
 		r.handedOverBy = senderOfTimeoutNow(step)
 	}
@@ -281,6 +283,7 @@ func (r *Row) addLife(was, now *view.Node) {
 	case was.Up && now.Down():
 		r.wentDown, r.unsaved = true, lostInCrash(was, now)
 		r.addToWay(was.Role, down)
+		r.closeInputs()
 	case was.Down() && now.Up:
 		r.started, r.ResetBy = true, nil
 		r.addToWay(down, now.Role)
@@ -288,7 +291,7 @@ func (r *Row) addLife(was, now *view.Node) {
 }
 
 func (r *Row) addRole(step *view.Step, was, now *view.Node) {
-	r.Roles, r.endedBy, r.hasNewRole = append(r.Roles, now.Role), nil, true
+	r.Roles, r.endedBy = append(r.Roles, now.Role), nil
 	switch {
 	case now.Role == view.Leader:
 		r.wonTerm = now.Term
@@ -323,8 +326,11 @@ func (s *Summary) addEvent(before *view.View, step *view.Step, e *view.Event) {
 	}
 	r := s.Row(e.Node)
 	if e.Kind == view.Took {
-		rd := Ready{Node: e.Node, Number: e.Index, Step: step.Step, OnlyHeartbeats: step.NewReady() == nil, changesRole: r != nil && r.hasNewRole}
-		s.Readies, s.HasReadies = append(s.Readies, rd), true
+		rd := Ready{Node: e.Node, Number: e.Index, Step: step.Step, OnlyHeartbeats: step.NewReady() == nil}
+		if r != nil {
+			rd.Reaction = r.takeReaction()
+		}
+		s.Readies = append(s.Readies, rd)
 	}
 	if r != nil {
 		r.addEvent(step, e)
@@ -339,8 +345,6 @@ func (r *Row) addEvent(step *view.Step, e *view.Event) {
 		r.hasRejected = r.hasRejected || m.Type == raftpb.MsgAppResp && m.Reject
 	}
 	switch {
-	case e.Kind == view.Took:
-		r.hasNewRole = false
 	case e.ReplacedChange():
 		r.replacedChange = SayReplacedChange(step, e)
 	case e.Kind == view.Refused && step.Kind == view.KindTick:

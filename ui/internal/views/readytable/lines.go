@@ -1,7 +1,7 @@
 // Package readytable draws the table of Readies: a row for each Ready of each node, with its five fields as columns.
 //
 // The table has no cursor of its own. Its highlighted row is the Ready that the screen shows, and the keys that move in it
-// go to another step. A frame finds its rows by binary search, and reads only the steps of the visible ones.
+// go to another step. The table of a tick has the same rows. A frame finds its rows by binary search, and reads only the steps of the visible ones.
 package readytable
 
 import (

@@ -5,10 +5,12 @@ import (
 	"testing"
 
 	"raftviz/cluster/labtest"
+	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/caption/ticksummary"
 )
 
 func TestMain(m *testing.M) { os.Exit(labtest.MainInMemory(m)) }
@@ -28,6 +30,45 @@ func TestTable(t *testing.T) {
 				frametest.RequireEqual(t, g)
 			})
 		})
+	}
+}
+
+func TestTick(t *testing.T) {
+	const led = "cluster seed=11 heartbeat=3 delay=1; run 15 settled; "
+	for name, script := range map[string]string{
+		"election":  "cluster seed=11 delay=1; run 12 settled",
+		"put":       led + "put x 1 nowait; run 1 settled",
+		"too many":  "run 20 settled; put x 1 nowait; run 1 settled",
+		"refusal":   led + "isolate 1; put x 1; run 3 settled; heal; campaign 1; run 1 settled",
+		"snapshot":  "cluster catchup=0; run 20 settled; isolate 1; put x 1; settle; snapshot 3; heal; run 1 settled",
+		"five idle": "cluster nodes=5; run 3 settled",
+	} {
+		s := session.New("")
+		t.Cleanup(func() { s.Close() })
+		for _, line := range labtest.Lines(script) {
+			if _, err := s.Do(line); err != nil {
+				t.Fatal(err)
+			}
+		}
+		f := frametest.Showing(s, frame.ClusterPage)
+		f.Tick = ticksummary.At(s.Lab().Kept(), f.At)
+		f.TickRow = f.Tick.Highlight(1)
+		t.Run(name, func(t *testing.T) {
+			frametest.EachSize(t, [][2]int{{44, 5}, {78, 6}, {118, 8}}, func(t *testing.T, w, h int) {
+				g, own := grid.New(w, h), *f
+				own.Texts = frame.Texts{}
+				DrawTick(&own, frame.FieldsPane, g.Canvas())
+				frametest.RequireEqual(t, g)
+			})
+		})
+	}
+}
+
+func TestALongNumberLosesItsFirstDigits(t *testing.T) {
+	for number, want := range map[string]string{"#12": "#12", "#999": "#999", "#1234": "…234"} {
+		if got := cutFromLeft(number, 4); got != want {
+			t.Errorf("%s: got %q, want %q", number, got, want)
+		}
 	}
 }
 

@@ -36,7 +36,7 @@ func (p *picture) drawLabels() {
 		switch y, style := p.y(a.end), paint.MessageStyle(a.Message); {
 		case words != "":
 			p.write(start+(length-grid.Width(words)-2)/2, y, style, " ", words, " ")
-		case a.Reject || a.Snapshot != nil: // they have a label even without blanks around it
+		case !a.IsPlainHeartbeat(): // news has a label even without blanks around it
 			p.write(start, y, style, p.labelFor(a, length))
 		}
 	}

@@ -1,8 +1,8 @@
-// Package tickbox draws the box about a tick: a chart of the election timers, and what the tick has done to each node.
+// Package tickbox draws the election timers of a tick: as a chart with what the tick has done to each node, or in a
+// shorter form. Package readytable draws the Readies of the tick.
 package tickbox
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -40,10 +40,15 @@ type box struct {
 
 // newBox returns a box that has about so many columns for the names and the chart.
 func newBox(f *frame.Frame, columns int) box {
-	b := box{Frame: f, chartX: nameColumn + f.NodeWidth() + 1}
-	width := min(max(columns-b.chartX-gap, minChart), ticksummary.MaxColumns)
+	chartX := nameColumn + f.NodeWidth() + 1
+	return withChart(f, chartX, min(max(columns-chartX-gap, minChart), ticksummary.MaxColumns))
+}
+
+// withChart returns a box whose chart begins in a column, and has room for width ticks.
+func withChart(f *frame.Frame, chartX, width int) box {
+	b := box{Frame: f, chartX: chartX}
 	b.columns = f.Tick.Chart[max(len(f.Tick.Chart)-width, 0):]
-	b.changesX = b.chartX + len(b.columns) + gap
+	b.changesX = b.chartX + width + gap
 	b.signs = say.Each(f.Tick.Rows, func(r ticksummary.Row) []paint.Piece {
 		signs := make([]paint.Piece, len(b.columns))
 		for i := range signs {
@@ -55,27 +60,19 @@ func newBox(f *frame.Frame, columns int) box {
 }
 
 // Draw draws f.Tick, which can be the summary of any step. The box needs a heading and a row for each node. Further rows go
-// to the axis, then to the list of Readies, and then to a second row for each node.
+// to the axis, and then to a second row for each node.
 func Draw(f *frame.Frame, c grid.Canvas) {
 	b := newBox(f, c.W()-changesWidth)
-	rows, y, height := f.Tick.Rows, 0, 1
-	hasRowForReadies := c.H() >= len(rows)+3
-	if hasRowForReadies || !f.Tick.HasReadies {
-		c = b.drawHeading(c)
-	} else {
-		c = b.drawHeadingWithReadies(c)
-	}
-	if c.H() > len(rows) {
+	c = b.drawHeading(c)
+	nodes, y, height := len(f.Tick.Rows), 0, 1
+	if c.H() > nodes {
 		b.drawAxis(c.Row(0))
 		y++
 	}
-	if c.H()-y > 2*len(rows) {
+	if c.H()-y >= 2*nodes {
 		height = 2
 	}
-	y = b.drawRows(c, y, height, b.drawRow)
-	if hasRowForReadies && f.Tick.HasReadies {
-		b.drawList(c.Row(y), nameColumn, b.listReadies(c.W()-nameColumn))
-	}
+	b.drawRows(c, y, height, b.drawRow)
 }
 
 // title returns the name of the tick, and a remark.
@@ -86,7 +83,7 @@ func (b box) title() []paint.Piece {
 	case ticksummary.Open:
 		name = b.F("tick %d, unfinished", s.After.Tick)
 	case ticksummary.Between:
-		name = b.F("after tick %d", s.After.Tick)
+		name = b.F("tick %d, afterwards", s.After.Tick)
 	default:
 		name = b.F("tick %d", s.After.Tick)
 	}
@@ -158,15 +155,16 @@ func (b box) isInChart(sign paint.Piece) bool {
 	return slices.ContainsFunc(b.signs, func(row []paint.Piece) bool { return slices.Contains(row, sign) })
 }
 
-// drawRows draws the nodes from row y on, each with that height, and returns the row below them. If they do not all fit, the
+// drawRows draws the nodes from row y on, each with that height. If they do not all fit, the
 // last row counts the others. drawRest draws what stands behind a name.
-func (b box) drawRows(c grid.Canvas, y, height int, drawRest func(c grid.Canvas, row int)) int {
+func (b box) drawRows(c grid.Canvas, y, height int, drawRest func(c grid.Canvas, row int)) {
 	room := len(b.Tick.Rows)
 	if room > c.H() {
 		room = max(c.H()-1, 1)
 		c.Text(nameColumn, room, paint.Dim, b.F("%d more nodes", len(b.Tick.Rows)-room))
 	}
-	for _, i := range b.chooseRows(room) {
+	first := b.firstRow(room)
+	for i := first; i < first+room; i++ {
 		row, id := c.Sub(grid.Rect{Y: y, W: c.W(), H: height}), b.Tick.Rows[i].Now.ID
 		b.Hit(pane, row, grid.Rect{W: row.W(), H: row.H()}, frame.Item{Kind: frame.Node, Node: id})
 		row.Text(nameColumn, 0, paint.Strong, b.Node(id))
@@ -179,25 +177,13 @@ func (b box) drawRows(c grid.Canvas, y, height int, drawRest func(c grid.Canvas,
 	for i, column := range b.columns {
 		b.HitClickOnly(pane, c, grid.Rect{X: b.chartX + i, W: 1, H: y}, frame.Item{Kind: frame.Moment, Step: column.End})
 	}
-	return y
 }
 
-// chooseRows returns the indexes of so many rows, in their order. It prefers the selected node, then its neighbours, to which
-// the arrow keys go, and then the nodes whose role has changed.
-func (b box) chooseRows(count int) []int {
-	rows := b.Tick.Rows
-	selected := slices.IndexFunc(rows, func(r ticksummary.Row) bool { return r.Now.ID == b.Selected })
-	rank := func(i int) int {
-		isNeighbour := b.Focus == pane && (i == selected-1 || i == selected+1)
-		return slices.Index([]bool{i == selected, isNeighbour, rows[i].Roles != nil, true}, true)
-	}
-	indexes := make([]int, len(rows))
-	for i := range indexes {
-		indexes[i] = i
-	}
-	slices.SortStableFunc(indexes, func(i, j int) int { return cmp.Compare(rank(i), rank(j)) })
-	slices.Sort(indexes[:count])
-	return indexes[:count]
+// firstRow returns the first of count visible rows. The selected node stands in their middle, so that the arrow keys find its
+// neighbours.
+func (b box) firstRow(count int) int {
+	selected := slices.IndexFunc(b.Tick.Rows, func(r ticksummary.Row) bool { return r.Now.ID == b.Selected })
+	return max(min(selected-count/2, len(b.Tick.Rows)-count), 0)
 }
 
 func (b box) drawRow(c grid.Canvas, row int) {

@@ -1,15 +1,12 @@
 package tickbox
 
 import (
-	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
-	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
@@ -69,55 +66,36 @@ func draw(s *session.Session, at, w, h int) ([]string, *frame.Frame) {
 	return strings.Split(g.Render(grid.Plain()), "\n"), f
 }
 
-func TestTheWordsStandBesideTheBarsAtEachStepAndWidth(t *testing.T) {
+func TestTheWordsHaveOneColumnAtEachStep(t *testing.T) {
 	s := run(t, "run 16 settled")
-	beside := regexp.MustCompile(`^ . n\d \S+  \S`)
-	for at := range s.Lab().Len() {
-		w := 44 + at*7%157
-		rows, _ := draw(s, at, w, 4)
-		for _, row := range rows[1:4] {
-			if !beside.MatchString(row) {
-				t.Fatalf("step %d, width %d: %q", at, w, row)
+	bars := regexp.MustCompile(`^ . n\d \S+  +`)
+	for _, w := range []int{44, 80, 131, 200} {
+		columns := map[int]bool{}
+		for at := range s.Lab().Len() {
+			rows, _ := draw(s, at, w, 4)
+			for _, row := range rows[1:4] {
+				columns[grid.Width(bars.FindString(row))] = true
 			}
+		}
+		if len(columns) != 1 || columns[0] || columns[w] {
+			t.Errorf("at width %d, the words begin in the columns %v", w, columns)
 		}
 	}
 }
 
-func TestTheBoxNamesOrCountsEachReadyOfTheTick(t *testing.T) {
-	s := run(t, "run 15 settled")
-	var want []frame.Item
-	var names []string
-	for at := range s.Lab().Len() {
-		if step := s.Lab().Step(at); step.Tick == 15 && step.Kind == view.KindTake {
-			want = append(want, frame.Item{Kind: frame.Moment, Node: step.Node, Step: at})
-			names = append(names, fmt.Sprintf("%v #%d", step.Node, step.View.Node(step.Node).Ready.Number))
+func TestTheRowOfTheTimers(t *testing.T) {
+	for script, want := range map[string]string{
+		"cluster seed=11 delay=1; run 11 settled": "timers n1 ▃▄▄▄▅▅▁ →0 MsgVote  n2 ▅▅▆▇▇◆▂ 1 of 13     n3 ▃▄▄▅▅▅▁ →0 MsgVote",
+		"cluster nodes=5; run 5 settled; crash 2": "timers n1 ▁▂▂▃▃▃    n2 ▁▂▂▃▃✗    n3 ▁▂▂▃▃▄    n4 ▁▂▂▃▃▃    n5 ▁▂▃▃▄▄",
+		"cluster nodes=9; run 3 settled":          "timers n1 ▂▂▃ n2 ▂▂▃ n3 ▂▂▃ n4 ▂▂▃ n5 ▂▃▃ n6 ▂▂▃ n7 ▂▂▃ n8 ▂▂▂ n9 ▂▂▃",
+	} {
+		s := run(t, script)
+		f, g := frametest.Showing(s, frame.ClusterPage), grid.New(78, 1)
+		f.Tick = ticksummary.At(s.Lab().Kept(), f.At)
+		DrawTimerRow(f, g.Canvas())
+		if got := strings.TrimSpace(g.Render(grid.Plain())); got != want {
+			t.Errorf("%s: got %q, want %q", script, got, want)
 		}
-	}
-	for w := 44; w <= 200; w++ {
-		rows, f := draw(s, s.Lab().Len()-1, w, 4+w%5)
-		areas := slices.DeleteFunc(f.HitAreas, func(a frame.HitArea) bool { return a.Item.Kind != frame.Moment || a.Item.Node == 0 })
-		for i, a := range areas {
-			if got := string([]rune(rows[a.Rect.Y])[a.Rect.X:a.Rect.Right()]); a.Item != want[i] || got != names[i] {
-				t.Fatalf("width %d: %q leads to %v, want %q and %v", w, got, a.Item, names[i], want[i])
-			}
-		}
-		list := "Readies " + strings.Join(names[:len(areas)], ", ")
-		if hidden := len(want) - len(areas); hidden > 0 && w < 80 && strings.Contains(strings.Join(rows, ""), list+" …") {
-			list += " …"
-		} else if hidden > 0 {
-			list += fmt.Sprintf(", %d more", hidden)
-		}
-		if box := strings.Join(rows, "\n"); len(areas) == 0 || !strings.Contains(box, list+"  press (") || !strings.Contains(box, "Tick 15 ") {
-			t.Fatalf("width %d: the box lacks %q:\n%s", w, list, box)
-		}
-	}
-}
-
-func TestOnlyTheEndOfATickOffersItsFirstReady(t *testing.T) {
-	s := run(t, "run 15 settled")
-	rows, _ := draw(s, s.Lab().Len()-2, 100, 6)
-	if box := strings.Join(rows, "\n"); !strings.Contains(box, "Readies n3 #2") || strings.Contains(box, "press (") {
-		t.Errorf("the box must list the Readies without a key:\n%s", box)
 	}
 }
 

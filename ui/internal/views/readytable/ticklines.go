@@ -1,0 +1,198 @@
+package readytable
+
+import (
+	"slices"
+
+	"raftviz/cluster/explain/readylist"
+	"raftviz/cluster/view"
+	"raftviz/ui/internal/caption/ticksummary"
+	"raftviz/ui/internal/pane/notate"
+	"raftviz/ui/paint"
+)
+
+// This file lists the lines of a tick, and chooses those that a pane has room for.
+
+// lineKind says what a line of a tick is about.
+type lineKind uint8
+
+const (
+	readyLine  lineKind = iota // one Ready
+	faultLine                  // a crash, a start, or a change of the network
+	nodeLine                   // the inputs of a node that have led to no Ready
+	remarkLine                 // the second line of the one above
+	foldLine                   // some quiet lines
+)
+
+// quietness says why a line can be folded. Lower values are folded first.
+type quietness uint8
+
+const (
+	hasNews quietness = iota // the line is not folded
+	onlyHeartbeats
+	onlyTicks
+	noEffect // messages that have led to no Ready
+)
+
+// tickLine is a line in the table of a tick.
+type tickLine struct {
+	kind lineKind
+	id   view.NodeID
+	// step is the step whose tick the line has, -1 for a remark.
+	step int
+	// listed is the Ready or the fault of the line, node its node without a Ready, and folded are the lines that it stands for.
+	listed readylist.Row
+	node   *ticksummary.Row
+	folded []tickLine
+	remark []paint.Piece
+	quiet  quietness
+	// isFirst is set for the first visible line.
+	isFirst, isHighlighted bool
+}
+
+// listTick returns the Readies and the faults of the tick in their order, and then the nodes with inputs that have led to no Ready.
+func (w *writer) listTick() (lines []tickLine) {
+	readies := w.Tick.Readies
+	for _, r := range w.rowsOfTick() {
+		line := tickLine{kind: faultLine, id: r.Node, step: r.Step, listed: r}
+		if !r.IsReady {
+			lines = append(lines, line)
+			continue
+		}
+		for len(readies) > 1 && readies[0].Step < r.Step {
+			readies = readies[1:]
+		}
+		remark := joinRemarks(w.describeReaction(readies[0].Reaction), w.describeSnapshot(r))
+		line.kind, line.isHighlighted = readyLine, r.Step == w.TickRow
+		if r.OnlyHeartbeats && remark == nil && !line.isHighlighted {
+			line.quiet = onlyHeartbeats
+		}
+		lines = appendWithRemark(lines, line, remark)
+	}
+	for i := range w.Tick.Rows {
+		r := &w.Tick.Rows[i]
+		isGone := r.Now.Removed && !r.Now.Up
+		if r.Unanswered == nil && (isGone || w.hasReady(r.Now.ID)) {
+			continue
+		}
+		line, remark := tickLine{kind: nodeLine, id: r.Now.ID, step: w.At, node: r, quiet: noEffect}, w.describeReaction(r.Rest)
+		switch {
+		case remark != nil:
+			line.quiet = hasNews
+		case r.Unanswered == nil:
+			line.quiet = onlyTicks
+		}
+		lines = appendWithRemark(lines, line, remark)
+	}
+	return lines
+}
+
+func appendWithRemark(lines []tickLine, line tickLine, remark []paint.Piece) []tickLine {
+	if remark == nil {
+		return append(lines, line)
+	}
+	return append(lines, line, tickLine{kind: remarkLine, id: line.id, step: -1, listed: line.listed, remark: remark})
+}
+
+func joinRemarks(remarks ...[]paint.Piece) (joined []paint.Piece) {
+	for _, remark := range remarks {
+		if joined != nil && remark != nil {
+			joined = append(joined, paint.In(paint.Faint, " · "))
+		}
+		joined = append(joined, remark...)
+	}
+	return joined
+}
+
+func (w *writer) hasReady(id view.NodeID) bool {
+	return slices.ContainsFunc(w.Tick.Readies, func(rd ticksummary.Ready) bool { return rd.Node == id })
+}
+
+// describeReaction returns a node's change of role, and why it has refused something. It returns nil for neither.
+func (w *writer) describeReaction(r ticksummary.Reaction) (remark []paint.Piece) {
+	switch {
+	case r.IsTimeout:
+		remark = paint.CellOf(paint.AccentStrong, w.F("timeout: %v→%v", r.OldRole, r.NewRole))
+	case r.HasNewRole:
+		remark = paint.CellOf(paint.AccentStrong, w.F("%v→%v", r.OldRole, r.NewRole))
+	}
+	for _, e := range r.Refusals {
+		text := w.notation.Event(e)
+		if why := e.Rejection(); why != nil {
+			text = w.F("refuses: %s", why.Reason())
+		}
+		remark = joinRemarks(remark, paint.CellOf(paint.Warn, text))
+	}
+	return remark
+}
+
+// describeSnapshot returns a snapshot with its members if its column is too narrow for them, and else nil.
+func (w *writer) describeSnapshot(r readylist.Row) []paint.Piece {
+	snapshot := r.Ready(w.Step).Snapshot
+	whole := notate.Paint(w.notation.Snapshot(snapshot, notate.Whole))
+	if paint.Width(whole) <= w.columns[snapshotColumn].width {
+		return nil
+	}
+	return append(paint.CellOf(paint.Snapshot, w.Say(verbs[view.PartSnapshot])+" Snapshot "), whole...)
+}
+
+// nodeRow returns the row for the inputs of a node that have led to no Ready.
+func (w *writer) nodeRow(r *ticksummary.Row) row {
+	line := row{textColumn: firstPartColumn, text: paint.CellOf(paint.Dim, w.T("no Ready"))}
+	line.cells[nodeColumn] = paint.Plain(w.Node(r.Now.ID))
+	switch got := r.Unanswered; {
+	case len(got) == 1:
+		line.cells[gotColumn] = paint.Plain(w.formatReceived(got[0], w.columns[gotColumn].width))
+	case len(got) > 1:
+		line.cells[gotColumn] = paint.Plain(w.F("%d messages", len(got)))
+	case r.Ticks > 0:
+		line.cells[gotColumn] = paint.Label(w.T("tick"))
+	}
+	switch {
+	case !r.Now.Up:
+		line.text = paint.CellOf(paint.Dim, paint.StateOf(r.Now).Words(w.Language)[0])
+	case r.Now.ReadyWaiting:
+		line.text = paint.CellOf(paint.Accent, w.T("a Ready waits"))
+	}
+	if !w.hasReady(r.Now.ID) {
+		for _, text := range w.Tick.Timers(r) {
+			line.text = joinRemarks(line.text, paint.CellOf(paint.Dim, w.Say(text.Text)))
+		}
+	}
+	return line
+}
+
+// fitLines returns the lines for a pane of that height, and the number of those that it leaves out. It first folds as many quiet
+// lines as it must. If that is not enough, it shows the other lines around the highlighted one.
+func fitLines(lines []tickLine, height int) (shown []tickLine, hidden int) {
+	if len(lines) <= height {
+		return lines, 0
+	}
+	rest, quiet := takeQuiet(lines, len(lines)-height+1)
+	if len(rest) < height {
+		return append(rest, tickLine{kind: foldLine, step: -1, folded: quiet}), 0
+	}
+	const following = 2 // the highlighted line and the next one, which can be its remark
+	highlighted := slices.IndexFunc(rest, func(l tickLine) bool { return l.isHighlighted })
+	firstReady := slices.IndexFunc(rest, func(l tickLine) bool { return l.kind != faultLine }) // the user knows the faults before it
+	top := max(highlighted+min(following, height)-height, firstReady)
+	top = max(min(top, len(rest)-height), 0)
+	shown = rest[top : top+height]
+	if height > 0 {
+		shown[0].isFirst = true
+	}
+	return shown, len(lines) - height
+}
+
+// takeQuiet removes up to count quiet lines: first the Readies with only heartbeats, then the nodes that have only ticked, and
+// then the messages that have led to no Ready.
+func takeQuiet(lines []tickLine, count int) (rest, quiet []tickLine) {
+	rest = slices.Clone(lines)
+	for level := onlyHeartbeats; level <= noEffect; level++ {
+		for i := len(rest) - 1; i >= 0 && len(quiet) < count; i-- {
+			if l := rest[i]; l.quiet == level {
+				quiet, rest = append(quiet, l), slices.Delete(rest, i, i+1)
+			}
+		}
+	}
+	return rest, quiet
+}
