@@ -23,7 +23,7 @@ const (
 	minTable = 3
 	lowTable = 5
 	// usualTable is the height at 80×24.
-	usualTable = 11
+	usualTable = 10
 )
 
 // hasTable reports whether the screen has view 2 with the table of Readies.
@@ -81,8 +81,8 @@ func (s *Screen) tableRows() int {
 func (l *Layout) placeLoop(s *Screen, body grid.Rect, places int) {
 	const usualCode = codeRows + 2 // all calls stay while the lines of a client stand below them
 	spare := body.H - places
-	fields := clamp(spare-usualCode, partRows, leastFields+1) // the last row says what a crash would lose
-	fields = clamp(spare-fullCode, fields, 2*fieldRows)       // for the empty fields, and the items of a selected one
+	fields := clamp(spare-usualCode, min(leastFields, spare-codeRows), leastFields+1) // the last row says what a crash would lose
+	fields = clamp(spare-fullCode, fields, 2*fieldRows)                               // for the empty fields, and the items of a selected one
 	l.Panes[FieldsPane], l.Panes[SourcePane] = above(body, fields)
 	if s.Places {
 		l.addPlaces(s, NoPane)

@@ -94,7 +94,7 @@ func (r *messageRows) addAll(paper paperNames) {
 	if isNewer && len(m.Responses) == 0 {
 		r.addUsed(nil, value("Responses", m.Responses).as("Responses", ""))
 	}
-	if r.fold < foldUnused && r.unused != nil {
+	if r.fold < FoldUnused && r.unused != nil {
 		r.add(r.in, say.Word("unused in this message"), r.unused...)
 		r.last().IsUnused = true
 	}

@@ -61,8 +61,7 @@ const (
 	foldTwins        // a message that differs from an earlier one only in To has one row
 	foldLists        // a list of entries has only its first and its last one
 	FoldRepeats      // entries that the Ready has already are only named
-	foldUnused       // a message has no row for its unused fields
-	FoldEmpty        // neighbours among the empty fields of the Ready share a row
+	FoldUnused       // a message has no row for its unused fields
 )
 
 // pageItems is the number of the items of a list that stand together. The rest of a longer list is folded.
@@ -115,14 +114,11 @@ func (b *builder) build() []Row {
 	}
 	b.addCommitted()
 	b.addList(view.PartMessages, len(v.Messages), say.Word("nothing to send"), say.Word("for their receivers"))
-	if b.fold >= foldUnused && len(v.Messages) > 0 && !b.unknown[view.PartMessages] {
+	if b.fold >= FoldUnused && len(v.Messages) > 0 && !b.unknown[view.PartMessages] {
 		b.last().Note = say.Word("(zeros hidden)")
 	}
 	b.addMessages(b.inside(), v.Messages)
 	b.addPart(view.PartMustSync, b.glossMustSync(), value("", v.MustSync))
-	if b.fold >= FoldEmpty {
-		return joinEmpty(b.rows)
-	}
 	return b.rows
 }
 
@@ -323,29 +319,10 @@ func (b *builder) addSnapshot(in Row, s *raftpb.Snapshot) {
 	b.add(in, glossAutoLeave(c), value("AutoLeave", c.AutoLeave).as("AutoLeave", ""))
 }
 
-// joinEmpty gives each run of empty fields one row.
-func joinEmpty(rows []Row) (joined []Row) {
-	for i, r := range rows {
-		if i == 0 || !r.IsEmpty() || !rows[i-1].IsEmpty() {
-			joined = append(joined, r)
-			continue
-		}
-		run := &joined[len(joined)-1]
-		if !run.IsFold {
-			run.Fields[0].Name = run.Label
-			run.Label, run.Gloss, run.IsFold = "", say.Word("all empty"), true
-		}
-		run.Fields = append(run.Fields, Field{Name: r.Label, Value: r.Fields[0].Value, IsZero: true})
-	}
-	return joined
-}
-
 // Find returns the index of the row with a path, or else of the nearest row that contains it. It returns -1 for none.
 func (rows Rows) Find(path string) int {
 	for path != "" {
-		hasPath := func(r Row) bool {
-			return r.Path == path || string(r.Part) == path || r.IsEmpty() && slices.ContainsFunc(r.Fields, func(f Field) bool { return f.Name == path })
-		}
+		hasPath := func(r Row) bool { return r.Path == path || string(r.Part) == path }
 		if i := slices.IndexFunc(rows, hasPath); i >= 0 {
 			return i
 		}

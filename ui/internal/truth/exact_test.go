@@ -44,7 +44,7 @@ func speakOfExactReadies(m *moment) {
 			continue
 		}
 		rd, now := take.Events[0].Ready(), take.View.Node(take.Node)
-		for _, fold := range []exact.Fold{exact.FoldNothing, exact.FoldEmpty} {
+		for _, fold := range []exact.Fold{exact.FoldNothing, exact.FoldUnused} {
 			for _, row := range m.lab.ExactReadies().Taken(at, now, rd).Rows(fold, "") {
 				about := topic{asked: fmt.Sprintf("%s of the Ready of step %d", row.Path, at), id: now.ID, more: glossed{take, rd, now, &row, row.Message}}
 				m.listen(about, func() { _ = say.English(row.Gloss) + say.English(row.Note) })
@@ -168,13 +168,6 @@ func exactListChecks() checks {
 
 		"for ApplyConfChange":   ofGloss(func(_ *statement, g glossed) bool { return g.hasChange() }),
 		"for the state machine": ofGloss(func(_ *statement, g glossed) bool { return len(g.rd.CommittedEntries) > 0 && !g.hasChange() }),
-		"all empty": ofGloss(func(_ *statement, g glossed) bool {
-			isSet := map[string]bool{
-				"SoftState": g.rd.Soft != nil, "HardState": !raft.IsEmptyHardState(g.rd.Hard), "ReadStates": len(g.rd.ReadStates) > 0, "Entries": len(g.rd.Entries) > 0,
-				"Snapshot": g.rd.Snapshot != nil, "CommittedEntries": len(g.rd.CommittedEntries) > 0, "Messages": len(g.rd.Messages) > 0, "MustSync": g.rd.MustSync,
-			}
-			return !slices.ContainsFunc(g.row.Fields, func(f exact.Field) bool { return isSet[f.Name] })
-		}),
 		"%d more": ofGloss(func(s *statement, g glossed) bool {
 			var first, last int
 			_, err := fmt.Sscanf(g.row.Label[strings.Index(g.row.Label, "["):], "[%d…%d]", &first, &last)
@@ -394,7 +387,7 @@ func exactMarkChecks() checks {
 		"next: save it to a file": isNext(view.SaveSnapshot), "next: write to the WAL": isNext(view.SaveWAL), "next: replace log and store": isNext(view.ApplySnapshot),
 		"next: to MemoryStorage": isNext(view.AppendStorage), "next: send them": isNext(view.Send), "next: apply them": isNext(view.Publish),
 		"next: deliver them": isNext(view.SendResponses, view.ReportApplied),
-	}.and(wording("next: ", "field", "copy as Go", "tick back", "key\x04close", "key\x04next pane"),
+	}.and(wording("field", "copy as Go", "tick back", "key\x04close", "key\x04next pane"),
 		inLessons("the same Ready, as raft returns it"),
 		elsewhere("%v has taken no Ready in tick %d.")) // only the screen decides this, and its tests check it
 }

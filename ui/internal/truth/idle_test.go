@@ -35,7 +35,7 @@ func speakOfReadyOfTick(m *moment, id view.NodeID) {
 	steps := subject.Steps{Lab: m.lab, Kept: m.lab.Kept(), Summary: m.past, At: m.at, Tick: ticksummary.At(m.lab.Kept(), m.at)}
 	if about := (subject.Situation{Steps: steps, Choice: subject.Choice{Framed: id}}).Subject(); about.IsOfTick {
 		about.Show(f)
-		judgeTitle(m, f, ", from ")
+		judgeTitle(m, f, "✓ done in ")
 	}
 }
 

@@ -17,7 +17,7 @@ import (
 var titleWithCause = regexp.MustCompile(`Ready (?:#(\d+))?.*(?:cause:|←) (?:… )?Msg\w+ from n\d+:?(.*?)(?:  | ─|$)`)
 
 // causeTexts are the texts of this speaker. The other one of the Ready does not draw the numbers.
-var causeTexts = []string{" waits", "%v from %v", "cause: %s", "last cause: %s", "term %d"}
+var causeTexts = []string{"%v from %v", "cause: %s", "last cause: %s", "term %d"}
 
 func init() {
 	speakers = append(speakers, &speaker{
@@ -37,8 +37,8 @@ func speakOfCause(m *moment) {
 
 func readyCauseChecks() checks {
 	return checks{
-		" waits":     fact(func(s *statement) bool { return s.subject().ReadyWaiting }),
-		"%v from %v": fact(namesADeliveredMessage),
+		"%v from %v":                        fact(namesADeliveredMessage),
+		"a start has stages, but no fields": fact(func(s *statement) bool { return s.lastReady().IsStart() }),
 	}.and(wording("cause: %s", "last cause: %s", "term %d", ", ", ": "))
 }
 

@@ -47,5 +47,5 @@ func readyMessageChecks() checks {
 	return checks{
 		"granted": vote(false), "rejected": rejects, "with entries": appends(true), "no entries": appends(false),
 		"commit %s": ofIndex(func(m *view.Message) uint64 { return m.Commit }), "up to %s": ofIndex(func(m *view.Message) uint64 { return m.Index }),
-	}.and(wording("also"))
+	}
 }

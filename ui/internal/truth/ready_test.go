@@ -2,6 +2,7 @@ package truth
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -20,7 +21,7 @@ import (
 func init() {
 	speakers = append(speakers, &speaker{
 		name: "ready: stages", source: []string{"ui/internal/views/ready/"}, steps: 2, speak: speakReady,
-		checks: readyTitleChecks().and(onlyOfPrograms(codeProgramChecks()), readyFieldChecks(), readyMessageChecks(), readyOutcomeChecks(), readyRemainsChecks(), readyAppliedChecks(), readyCrashChecks(), readyOutlineChecks(), readySnapshotChecks(),
+		checks: readyTitleChecks().and(onlyOfPrograms(codeProgramChecks()), readyFieldChecks(), readyMessageChecks(), readyOutcomeChecks(), readyRemainsChecks(), readyAppliedChecks(), briefOutcomeChecks(), readyCrashChecks(), readyOutlineChecks(), readySnapshotChecks(),
 			stagePlanChecks(), stageSaveChecks(), stagePastChecks(), stageSkipChecks(), stagePurposeChecks(), laneStageChecks(), lanePaneChecks(), codeChecks(),
 			exactMarkChecks(), readyClientChecks(), wording(causeTexts...), wording("where entries are", "explain"), inLessons(
 				"the role and the leader: not saved", "term, vote, commit index: save them", "confirmed reads: answer them", "new entries: save them",
@@ -46,6 +47,8 @@ func speakReady(m *moment) {
 			welcomed.Status.Explains = true
 			m.judgeDrawing(about, drawing{}, 140, 9, func(c grid.Canvas) { ready.Draw(&welcomed, c) })
 		}
+		m.judgeDrawing(about, drawing{}, 78, 9, func(c grid.Canvas) { ready.Draw(f, c) }) // it has the brief outcomes
+		m.judgeDrawing(about, drawing{}, 39, 7, func(c grid.Canvas) { ready.DrawSource(f, c) })
 		m.judgeDrawing(about, drawing{}, 45, 25, func(c grid.Canvas) { ready.DrawSource(f, c) })
 		m.judgeDrawing(about, drawing{}, 140, 60, func(c grid.Canvas) { ready.DrawExact(f, c) })
 		m.judgeDrawing(about, drawing{}, 140, 6, func(c grid.Canvas) { ready.Draw(m.frameWithoutFiles(frame.ClusterPage, id), c) })
@@ -80,6 +83,8 @@ func speakOfStages(m *moment, about topic, f *frame.Frame, stages []view.Stage) 
 func codeChecks() checks {
 	return checks{
 		"not called": fact(leavesOutACall),
+		"+1 call":    fact(func(s *statement) bool { return s.countHiddenCalls() == 1 }),
+		"+%d calls":  fact(func(s *statement) bool { return s.countHiddenCalls() == s.int(0) }),
 		"The loop has changed. This pane shows it from the node's next Ready on.": fact(hasNewLoop),
 		"With AsyncStorageWrites the dim lines differ: two more goroutines save and apply, without Advance.": general(
 			"Config.AsyncStorageWrites", func(s *statement) bool { return s.lab.Settings().Async }),
@@ -95,6 +100,10 @@ func readyClientChecks() checks {
 		id, err := strconv.ParseUint(string(confirmed.RequestCtx), 10, 64)
 		return err == nil && s.answerTo(id) != nil
 	}
+	namesIndexes := fact(func(s *statement) bool {
+		isIndexOf := func(text string, r raft.ReadState) bool { return text == fmt.Sprint(r.Index) }
+		return slices.EqualFunc(strings.Split(s.text(0), ", "), s.lastReady().ReadStates, isIndexOf)
+	})
 	return checks{
 		"lab: SetHardState": fact(func(s *statement) bool {
 			rd := s.lastReady()
@@ -103,11 +112,8 @@ func readyClientChecks() checks {
 		"client waits": fact(func(s *statement) bool {
 			return slices.ContainsFunc(s.v.Requests, func(r *view.Request) bool { return r.Node == s.id && !r.NoWait })
 		}),
-		"read index %s": fact(func(s *statement) bool {
-			isIndexOf := func(text string, r raft.ReadState) bool { return text == fmt.Sprint(r.Index) }
-			return slices.EqualFunc(strings.Split(s.text(0), ", "), s.lastReady().ReadStates, isIndexOf)
-		}),
-		"✓ answered": fact(func(s *statement) bool {
+		"read index %s": namesIndexes, "index %s": namesIndexes,
+		"answered": fact(func(s *statement) bool {
 			return every(s.lastReady().ReadStates, func(r raft.ReadState) bool { return isAnswered(s, r) })
 		}),
 		"not answered yet": fact(func(s *statement) bool {
@@ -240,21 +246,23 @@ func wentDownBy(kind view.EventKind, cause view.StopCause) check {
 
 func readyTitleChecks() checks {
 	waits := fact(func(s *statement) bool { return s.subject().ReadyWaiting })
+	isFollowed := fact(func(s *statement) bool { return s.subject().ReadyWaiting && s.lastReady().complete() })
 	return checks{
 		"this step has led to no Ready": fact(func(s *statement) bool {
 			c := s.calledIn(s.at, s.id)
 			return c.Node == s.id && c.changesNoReady() && !c.now.ReadyWaiting
 		}),
-		", from this tick":       fact(func(s *statement) bool { return s.showsReadyOfTick(s.v.Tick) }),
-		", from tick %d":         fact(func(s *statement) bool { return s.showsReadyOfTick(s.int(0)) }),
-		", the last one":         fact(func(s *statement) bool { return s.lastReady().complete() }),
-		", then only heartbeats": fact((*statement).keepsReady),
-		", then heartbeats":      fact((*statement).keepsReady),
-		", not done: %s %s":      fact(func(s *statement) bool { return !s.node(0).Up && !s.lastReady().complete() }),
-		"✓ done":                 fact(func(s *statement) bool { return s.lastReady().complete() }),
-		"✗ %v is down":           fact(func(s *statement) bool { return !s.node(0).Up && !s.node(0).Removed }),
-		"%v was removed":         fact(func(s *statement) bool { return s.hasAppliedRemoval(s.nodeID(0)) }),
-		"▶ next Ready waits":     waits,
+		"✓ done in tick %d":            fact(func(s *statement) bool { return s.showsReadyOfTick(s.int(0)) }),
+		"✓ in tick %d":                 fact(func(s *statement) bool { return s.showsReadyOfTick(s.int(0)) }),
+		"in progress":                  fact(func(s *statement) bool { return s.subject().Up && !s.lastReady().complete() }),
+		"✗ not done":                   fact(func(s *statement) bool { return !s.subject().Up && !s.lastReady().complete() }),
+		"✓ done, the next Ready waits": isFollowed,
+		", then only heartbeats":       fact((*statement).keepsReady),
+		"✗ not done: %s %s":            fact(func(s *statement) bool { return !s.node(0).Up && !s.lastReady().complete() }),
+		"✓ done":                       fact(func(s *statement) bool { return s.lastReady().complete() }),
+		"✗ %v is down":                 fact(func(s *statement) bool { return !s.node(0).Up && !s.node(0).Removed }),
+		"%v was removed":               fact(func(s *statement) bool { return s.hasAppliedRemoval(s.nodeID(0)) }),
+		"✓ next waits":                 isFollowed,
 		" of %d": fact(func(s *statement) bool {
 			r := s.lastReady()
 			return s.int(0) == len(r.Plan) && s.paneShows(fmt.Sprintf("stage %d of", len(r.steps)+1))
@@ -296,7 +304,7 @@ func readyTitleChecks() checks {
 		"A Ready is raft's list of things to do: save these entries, send these messages, apply what is committed.": general(
 			"raft.Ready", func(s *statement) bool { return s.subject().Ready == nil }),
 	}.and(
-		wording(" of %s", "%s and %s", ", ", "; ", ": ", "stage ", "stages", "start", "open the call", "change it", "explain, change", "back to the loop", "stack", "the Ready loop", "the loop", "a model", "file", "network", "no such node"),
+		wording(" of %s", "%s and %s", ", ", "; ", ": ", "stage ", "outside the loop", "save", "send", "apply", "save+apply", "open the call", "change it", "explain, change", "back to the loop", "stack", "the Ready loop", "the loop", "a model", "file", "network", "no such node"),
 		elsewhere("%v runs in another process, so its Readies are not known here", "%v, of another process, is down",
 			"This stage calls WAL.Save with %s. A live node adds WAL.Sync, because a membership change is committed.",
 			"  but a live node fsyncs the commit of a change",
@@ -402,12 +410,15 @@ func readyFieldChecks() checks {
 	}.and(wording("  because %s", "  commit ", "none", "  vote ", "lead ", "term "))
 }
 
+// partInRow finds the field of a row: behind its verb in the box, and behind its sign in the exact Ready.
+var partInRow = regexp.MustCompile(`^[ ▸✓✗○▶–]*(?:[a-z+]+ +)?(HardState|Entries|Snapshot|Messages|Responses|CommittedEntries) `)
+
 // forParts returns the check of a word beside the fields of a Ready. holds is called for each field whose row has it.
 func forParts(holds func(s *statement, part string) bool) func(s *statement) bool {
 	return func(s *statement) bool {
 		return every(s.rowsWith(s.format), func(row string) bool {
-			part := strings.Fields(strings.TrimLeft(row, " ▸"))[0]
-			return !slices.Contains([]string{"HardState", "Entries", "Snapshot", "Messages", "Responses", "CommittedEntries"}, part) || holds(s, part)
+			part := partInRow.FindStringSubmatch(row)
+			return part == nil || holds(s, part[1])
 		})
 	}
 }

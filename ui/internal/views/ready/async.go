@@ -58,57 +58,6 @@ func (v *readyView) placeInQueue(s view.Stage) int {
 	return slices.Index(v.node.Threads.Thread(s.Lane()).Queue, v.rd)
 }
 
-// waitsInQueue reports whether a stage cannot run yet, because its thread is stalled or has earlier work.
-func (v *readyView) waitsInQueue(s view.Stage) bool {
-	at := v.placeInQueue(s)
-	return at > 0 || at == 0 && v.node.StalledIn(s.Lane()) > 0
-}
-
-// doesInLane is does for the sentences that differ with lanes. It returns "" for the others. What a stage will do is known
-// only when its lane can begin with the Ready.
-func (v *readyView) doesInLane(s view.Stage) string {
-	lane, rd := s.Lane(), v.rd
-	switch at := v.placeInQueue(s); {
-	case v.node.StalledIn(lane) > 0:
-		return v.F("This stage waits, because the %s is stalled for %d more ticks.", lane.Title(), v.node.StalledIn(lane))
-	case s == view.Send:
-		return v.doesSendInLane()
-	case at < 0:
-		return v.F("This stage runs in the %s, after the stage send has queued the %s.", lane.Title(), lane.Message())
-	case at > 0:
-		return v.F("This stage waits, because the %s is still busy with Ready #%d.", lane.Title(), v.node.Threads.Thread(lane).Queue[0].Number)
-	case lane == view.ApplyLane && s != view.ReportApplied && v.hasEntriesToApply() && v.isOvertaken():
-		return v.T("The thread skips these entries, because raft has accepted a snapshot of the leader that has them.")
-	case lane == view.ApplyLane && v.removesItself() && v.runsBefore(view.Publish, s):
-		return ""
-	case s == view.SendResponses:
-		return v.F("This stage delivers the responses: %s. A vote or an acknowledgement counts only now, also the node's own.", v.allResponses())
-	case s == view.ReportApplied:
-		return v.F("This stage delivers MsgStorageApplyResp. raft learns from it that index %d is applied.", rd.CommittedEntries[len(rd.CommittedEntries)-1].Index)
-	}
-	return ""
-}
-
-// isOvertaken reports whether a snapshot from the leader has the committed entries of the shown Ready.
-func (v *readyView) isOvertaken() bool {
-	es := v.rd.CommittedEntries
-	return max(v.node.Applied, v.node.Log.Compacted) >= es[len(es)-1].Index
-}
-
-func (v *readyView) doesSendInLane() string {
-	var sentences []string
-	if len(v.rd.Messages) > 0 {
-		sentences = append(sentences, v.F("This stage gives these messages to the network: %s. ", v.messageList(v.rd.MessageGroups()))+
-			v.T("They need not wait for a save."))
-	}
-	for _, lane := range []view.Lane{view.AppendLane, view.ApplyLane} {
-		if len(v.rd.StagesIn(lane)) > 0 {
-			sentences = append(sentences, v.F("The %s gets a %s.", lane.Title(), lane.Message()))
-		}
-	}
-	return strings.Join(sentences, " ")
-}
-
 // ownResponses returns the types of the responses that the append thread gives its own node, "" for none.
 func (v *readyView) ownResponses() string {
 	return strings.Join(view.Responses{Lane: view.AppendLane, Ready: v.rd}.Types(), ", ")
@@ -140,26 +89,10 @@ func hardBefore(n *view.Node) *view.Disk {
 	return n.Disk
 }
 
-// isReplaced reports whether the append thread has saved a part of the shown Ready, and then a later Ready has
-// replaced it.
-func (v *readyView) isReplaced(part view.ReadyPart) bool {
-	if !v.inLanes() || v.state(view.SaveWAL) != done {
-		return false
-	}
-	n, hs := v.node, v.rd.Hard
-	if n.Down() {
-		n = v.Ready[len(v.Ready)-1].View.Node(n.ID)
-	}
-	switch part {
-	case view.PartHardState:
-		return n.Disk.Term > hs.Term || n.Disk.Term == hs.Term && hs.Vote == 0 && n.Disk.Vote != 0
-	case view.PartEntries:
-		return n.Up && !v.remainsIn(part, n.Remains(false))
-	}
-	return false
-}
+// hasLanes reports whether the node runs with AsyncStorageWrites.
+func (v *readyView) hasLanes() bool { return v.node != nil && v.node.Threads != nil }
 
-// hasEntriesToApply reports whether the stage publish has not run yet, and has entries that the store lacks.
-func (v *readyView) hasEntriesToApply() bool {
-	return v.state(view.Publish) != done && len(v.publishes()) > 0
+// groupsOf groups messages by type and receiver.
+func groupsOf(messages []*view.Message) []view.MessageGroup {
+	return (&view.Ready{Messages: messages}).MessageGroups()
 }

@@ -13,7 +13,7 @@ import (
 )
 
 // markBreakpoint draws a dot in the margin of a row if the shown node stops at its line.
-func (v *readyView) markBreakpoint(row grid.Canvas, file string, r codeRow) {
+func (v codeView) markBreakpoint(row grid.Canvas, file string, r codeRow) {
 	stage := r.stage
 	if r.line == nodecode.Find().AnswerReads || v.Settings.Async { // no stage begins in these lines
 		stage = view.NoStage
@@ -26,7 +26,7 @@ func (v *readyView) markBreakpoint(row grid.Canvas, file string, r codeRow) {
 }
 
 // stopsAtHead reports whether a line of a program is the head of a function at which a breakpoint stops.
-func (v *readyView) stopsAtHead(b breakpoint.Breakpoint, file string, number int) bool {
+func (v codeView) stopsAtHead(b breakpoint.Breakpoint, file string, number int) bool {
 	return v.Lines != nil && slices.ContainsFunc(v.Lines(v.ReadyNode()).Functions, func(head *linelog.Site) bool {
 		return head.Line == number && fileName(head.File) == file && b.StopsAt(v.ReadyNode(), &linelog.Line{Site: head})
 	})

@@ -51,13 +51,10 @@ func stageOfLine(l nodecode.Line) view.Stage {
 }
 
 // hasSelectedLine reports whether the user has selected a line of the code.
-func (v *readyView) hasSelectedLine() bool {
+func (v codeView) hasSelectedLine() bool {
 	cursor := v.Cursors[frame.SourcePane]
 	return cursor.Kind == frame.Code && cursor.Step == v.At
 }
-
-// needsAllLines reports whether the user or a lesson may point at a line that the Ready skips.
-func (v *readyView) needsAllLines() bool { return v.hasSelectedLine() || v.MarksKind(frame.Stage) }
 
 // isOwnFile reports whether an item is a line of the user's loop.
 func (v *readyView) isOwnFile(item frame.Item) bool {
@@ -91,7 +88,7 @@ func (v *readyView) ownCalls(item frame.Item) (places []int) {
 }
 
 // openedLine returns the line of the small node that was selected when the user opened the call, 0 for none.
-func (v *readyView) openedLine() nodecode.Line {
+func (v codeView) openedLine() nodecode.Line {
 	item := v.Cursors[frame.StagesPane]
 	if !v.RealSource || item.Kind != frame.Code || v.isOwnFile(item) || v.stageOfItem(item) == view.NoStage {
 		return 0
@@ -100,7 +97,7 @@ func (v *readyView) openedLine() nodecode.Line {
 }
 
 // addStages gives each row of a listing its stage. The first line that a stage runs also gets the name, if that fits.
-func (v *readyView) addStages(l *listing) {
+func (v codeView) addStages(l *listing) {
 	if v.Program != nil {
 		return
 	}
@@ -113,12 +110,12 @@ func (v *readyView) addStages(l *listing) {
 	for i := range l.rows {
 		r := &l.rows[i]
 		r.stage = stageOf(r)
-		isSkipped := r.hasMark && r.state == skipped || r.isFaint && v.EditedLoop != nil
-		if r.stage == view.NoStage || r.stage == previous || isSkipped || r.remark != "" {
+		isSwitchedOff := r.isFaint && v.EditedLoop != nil
+		if r.stage == view.NoStage || r.stage == previous || isSwitchedOff {
 			continue
 		}
 		previous = r.stage
-		r.showsStage = hasNames && r.width(l.shift)+1+len(r.stage.String()) <= l.width
+		r.showsStage = hasNames && r.width(l.shift)+grid.Width(r.remark)+len(r.stage.String()) < l.width
 	}
 }
 
@@ -135,7 +132,7 @@ func (v *readyView) ownStages() func(line int) view.Stage {
 
 // showsNames reports whether the code pane has the names of the stages instead of their code. The code has no lanes, and a
 // lesson can point at stages whose lines are too far apart.
-func (v *readyView) showsNames(l *listing, c grid.Canvas) bool {
+func (v codeView) showsNames(l *listing, c grid.Canvas) bool {
 	if v.Program != nil || v.RealSource || v.Page == frame.ClusterPage {
 		return false
 	}
@@ -146,7 +143,7 @@ func (v *readyView) showsNames(l *listing, c grid.Canvas) bool {
 }
 
 // fitsMarked reports whether a listing has room for all stages that a lesson points at. It then scrolls to them.
-func (v *readyView) fitsMarked(l *listing) bool {
+func (v codeView) fitsMarked(l *listing) bool {
 	if !v.MarksKind(frame.Stage) {
 		return true
 	}
@@ -162,5 +159,5 @@ func (v *readyView) fitsMarked(l *listing) bool {
 		first, last = min(first, i), max(last, i)
 	}
 	l.firstMarked, l.markedRows = first, last+1-first
-	return l.markedRows <= l.height-l.rowsAbove()-l.rowsBelow()
+	return l.markedRows <= l.height-l.rowsAbove()-l.footRows
 }

@@ -2,16 +2,10 @@ package ready
 
 import (
 	"slices"
-	"strconv"
-
-	"go.etcd.io/etcd/raft/v3"
 
 	"raftviz/cluster/view"
-	"raftviz/ui/frame"
-	"raftviz/ui/grid"
 	"raftviz/ui/internal/code/nodecode"
 	"raftviz/ui/internal/pane/traffic"
-	"raftviz/ui/paint"
 )
 
 // This file shows which clients of the node wait, and which have their answer. A lab has no stage for reads: it answers a
@@ -66,7 +60,7 @@ func (p *smallNode) lineOfAnswer() nodecode.Line {
 }
 
 // hasAnsweredRead reports whether the node has answered a read in one of some steps.
-func (v *readyView) hasAnsweredRead(steps ...*view.Step) bool {
+func (v codeView) hasAnsweredRead(steps ...*view.Step) bool {
 	return slices.ContainsFunc(v.answersIn(steps...), isRead)
 }
 
@@ -96,52 +90,4 @@ func (p *smallNode) stateAfterPublish() state {
 		}
 	}
 	return done
-}
-
-// drawWayOfReads is drawRoute for the ReadStates.
-func (v *readyView) drawWayOfReads(c grid.Canvas, x, to int) {
-	s := v.stateOfReadStates()
-	x, _ = v.drawHop(c, x, to, routes[view.PartReadStates][0], s)
-	switch {
-	case c.W() < minRoutedWidth:
-	case s == done:
-		paint.Write(c, x+1, 0, c.W()-1, paint.In(paint.Good, v.T("✓ answered")))
-	case s == toCome:
-		paint.Write(c, x+1, 0, c.W()-1, v.labelWaitingReads())
-	}
-}
-
-// labelWaitingReads says whether a read waits for its index. Otherwise the reads wait for the stages up to publish.
-func (v *readyView) labelWaitingReads() paint.Piece {
-	if slices.ContainsFunc(v.rd.ReadStates, func(r raft.ReadState) bool { return r.Index > v.node.Applied }) {
-		return paint.Label(v.T("after the apply"))
-	}
-	return paint.Label(v.T("not answered yet"))
-}
-
-// stateOfReadStates says whether the clients of the Ready's ReadStates have their answers.
-func (v *readyView) stateOfReadStates() state {
-	open := map[uint64]bool{}
-	for _, confirmed := range v.rd.ReadStates {
-		id, _ := strconv.ParseUint(string(confirmed.RequestCtx), 10, 64) // no read has the ID 0
-		open[id] = true
-	}
-	if slices.ContainsFunc(v.View().Requests, func(r *view.Request) bool { return open[r.ID] && v.waitsHere(r) }) {
-		return toCome
-	}
-	if len(v.Ready) > 0 {
-		first := v.Ready[0].Step
-		for at := first; at <= min(v.At, first+frame.LookBack) && len(open) > 0; at++ {
-			for _, r := range v.answersIn(v.Step(at)) {
-				delete(open, r.ID)
-			}
-		}
-	}
-	switch {
-	case len(open) == 0:
-		return done
-	case v.node.Down():
-		return lost
-	}
-	return needless // the client has given up, or a duplicated message has confirmed the read again
 }

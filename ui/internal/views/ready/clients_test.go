@@ -12,8 +12,8 @@ import (
 	"raftviz/ui/grid"
 )
 
-// box returns the fields of the Ready alone.
-func box(f *frame.Frame, width int) string {
+// boxText returns the fields of the Ready alone.
+func boxText(f *frame.Frame, width int) string {
 	g := grid.New(width, 14)
 	Draw(f, g.Canvas())
 	return g.Render(grid.Plain())
@@ -52,22 +52,22 @@ func TestTheCodeAgreesWithThePicture(t *testing.T) {
 		"a get":                  {1, "put x 1;settle;get x", `✓ fmt.Fprint`, `await`},
 		"a read":                 {2, "read x via 2", `✓ return node.ReadIndex.*\n ` + waits, answers},
 		"a forwarded read":       {2, "read x via 2;first 1 stage 2", `– +answerReads`, answers},
-		"an answered read":       {1, confirmed + takeReady, `index 5 ─+▶ client ✓ answered(?s).*✓ +answerReads.*✓ fmt.Fprint`, `r.done|lab:`},
+		"an answered read":       {1, confirmed + takeReady, `index 5 ▶ client  ✓ answered(?s).*✓ +answerReads.*✓ fmt.Fprint`, `r.done|lab:`},
 		"a read in the outline":  {1, confirmed + "note waits", `1 confirmed read ·+▶ client`, answers},
 		"a read before a save":   {1, confirmed + "put y 1 nowait;" + takeReady, `▶ +saveWAL(?s).*· +answerReads\(rd.ReadStates\)`, `✓ +answerReads|✓ answered`},
 		"a read without publish": {1, "loop 1 send advance;read x;settle", `✓ +answerReads`, `r.done`},
-		"a second read":          {1, confirmed + takeReady + ";read y", `✓ answered(?s).*` + waits, `after the apply`},
+		"a second read":          {1, confirmed + takeReady + ";read y", `✓ answered(?s).*` + waits, `after apply`},
 		"a Ready without stages": {1, confirmed + "loop 1 send;" + takeReady, `✓ +answerReads`, `r.done`},
 		"a missing key":          {2, "read x via 2;settle", `✓ http.Error\(w, "404`, `Fprint`},
-		"a read that lags":       {2, lagging, `·▶ client after the apply(?s).*✓ +answerReads.*` + waits, answers},
+		"a read that lags":       {2, lagging, `▶ client  after apply(?s).*✓ +answerReads.*` + waits, answers},
 		"it gets its entry":      {2, lagging + `;until node(2).stage == "publish"`, `· +answerReads`, answers},
 		"it has its entry":       {2, lagging + ";until node(2).applied == 5;stage 2", `✓ +answerReads(?s).*✓ fmt.Fprint`, `r.done`},
-		"it ends in a crash":     {2, lagging + ";crash 2", `·✗ client`, answers + `|r.done|answered`},
+		"it ends in a crash":     {2, lagging + ";crash 2", `✗ client`, answers + `|r.done|answered`},
 		"an own snapshot":        {1, "put x 1;settle;snapshot 1", `own snapshot(?s).*✓ +triggerSnapshot`, `r.done`},
 		"an earlier snapshot":    {1, "put x 1;settle;snapshot 1;tick 2", `own snapshot(?s).*✓ +triggerSnapshot`, `✓ +node.Tick`},
 		"a snapshot and a Ready": {1, "put x 1;snapshot 1", `own snapshot(?s).*✓ +triggerSnapshot`, answers},
 		"a delivery":             {2, "put x 1;ready 1;deliver 1->2", `Advance\(\) *\n── Process ─+\n ✓ _ = node.Step`, `if `},
-		"another's delivery":     {3, "put x 1;ready 1;deliver 1->2", `for ctx(?s).*Advance`, `node.Step`},
+		"another's delivery":     {3, "put x 1;ready 1;deliver 1->2", `node.Tick(?s).*Advance`, `node.Step`},
 		"a new member":           {4, "add 4", `✓ startRaft\(`, `node.ProposeConfChange`},
 		"a committed put":        {1, "put x 1;until node(1).commit == 5;stage 1", `– +answerReads`, answers},
 	} {
@@ -75,7 +75,7 @@ func TestTheCodeAgreesWithThePicture(t *testing.T) {
 			t.Run(name+" "+version, func(t *testing.T) {
 				f := frameOf(t, tt.node, labtest.Lines("cluster seed=5 raft="+version+";settle;campaign 1;settle;"+tt.lines)...)
 				rowsOfNote := map[string]int{"3.7": 2}[version]
-				text := box(f, 80) + "\n" + pane(f, 46, 17+rowsOfNote) // as on a screen of 127×36
+				text := boxText(f, 80) + "\n" + pane(f, 46, 17+rowsOfNote) // as on a screen of 127×36
 				matches(t, text, tt.want)
 				lacks(t, text, tt.lack)
 			})
@@ -89,13 +89,13 @@ func TestTheStepThatAnswersAReadHasItsLine(t *testing.T) {
 	matches(t, presentLine(frameOf(t, 1, script(answered, "stage 1")...)), `✓ node.Advance`)
 
 	async := frameOf(t, 2, "cluster raft=3.7 async=true", "settle", "campaign 1", "settle", "read x via 2", "until len(ready(2)?.readStates ?? []) > 0")
-	matches(t, box(async, 100)+pane(async, 60, 30), `client ✓ answered`, `✓ http.Error`)
+	matches(t, boxText(async, 100)+pane(async, 60, 30), `client  ✓ answered`, `✓ http.Error`)
 	lacks(t, pane(async, 60, 30), `✓ +answerReads`)
 }
 
 func TestAUsersSnapshotLeavesAPlannedOneToCome(t *testing.T) {
 	f := frameOf(t, 1, "cluster nodes=1 snapshot=2", "settle", "campaign 1", "settle", "put x 1", takeReady, "snapshot 1", "stage 1")
-	matches(t, box(f, 80)+pane(f, 60, 30), `own snapshot`, `· +triggerSnapshot`)
+	matches(t, boxText(f, 80)+pane(f, 60, 30), `own snapshot`, `· +triggerSnapshot`)
 }
 
 func TestTheTitleNamesOnlyCallsOfTheProgram(t *testing.T) {
@@ -106,11 +106,11 @@ func TestTheTitleNamesOnlyCallsOfTheProgram(t *testing.T) {
 		for _, id := range []view.NodeID{1, 2} {
 			f := frameOf(t, id, script(led, labtest.Lines(lines)...)...)
 			for width := 80; width < 140; width += 5 {
-				title, _, _ := strings.Cut(box(f, width), "\n")
+				title, _, _ := strings.Cut(boxText(f, width), "\n")
 				titles += title + "\n"
 			}
 		}
-		matches(t, titles, "it waits.*cause: ")
+		matches(t, titles, "cause: .*it waits")
 		for _, call := range calls.FindAllStringSubmatch(titles, -1) {
 			if name := call[1]; name == "Step" || !strings.Contains(labtest.JoinGoFiles(program.SmallNodeFiles()), "."+name+"(") {
 				t.Errorf("after %s, the title has a call of %s", lines, name)

@@ -2,6 +2,7 @@ package ready
 
 import (
 	"slices"
+	"strings"
 
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -15,7 +16,7 @@ import (
 )
 
 // does returns in sentences what a stage will do with the Ready: which functions it calls, and whether it fsyncs and why.
-func (v *readyView) does(s view.Stage) string {
+func (v explainer) does(s view.Stage) string {
 	rd := v.rd
 	if rd.IsStart() {
 		return v.F("This stage of the start will %s.", purposes[s])
@@ -48,7 +49,7 @@ func (v *readyView) does(s view.Stage) string {
 }
 
 // removesItself reports whether the stage publish removes the node from its configuration, or has done that.
-func (v *readyView) removesItself() bool {
+func (v explainer) removesItself() bool {
 	if v.state(view.Publish) == done {
 		return v.node.Removed && v.taken != nil && !v.taken.Removed
 	}
@@ -89,12 +90,12 @@ func saved(hs raftpb.HardState, entries []raftpb.Entry) any {
 }
 
 // runsBefore reports whether the Ready has two stages, and in this order.
-func (v *readyView) runsBefore(first, second view.Stage) bool {
+func (v explainer) runsBefore(first, second view.Stage) bool {
 	at := slices.Index(v.rd.Plan, first)
 	return at >= 0 && at < slices.Index(v.rd.Plan, second)
 }
 
-func (v *readyView) doesSaveSnapshot(s *view.Snapshot) string {
+func (v explainer) doesSaveSnapshot(s *view.Snapshot) string {
 	switch {
 	case v.breaksIn(view.SaveSnapshot, rule.SnapshotRecordBeforeFile):
 		return v.F("This stage adds the record of snapshot %v to the WAL, but does not write its file.", raftlog.At(s.Term, s.Index))
@@ -105,7 +106,7 @@ func (v *readyView) doesSaveSnapshot(s *view.Snapshot) string {
 		raftlog.At(s.Term, s.Index))
 }
 
-func (v *readyView) doesApplySnapshot(s *view.Snapshot) string {
+func (v explainer) doesApplySnapshot(s *view.Snapshot) string {
 	if v.breaksIn(view.SaveSnapshot, rule.SnapshotRecordBeforeFile) && v.runsBefore(view.SaveSnapshot, view.ApplySnapshot) {
 		return v.F("This stage writes the missing file of snapshot %v. Then MemoryStorage and the store recover from the snapshot.", raftlog.At(s.Term, s.Index))
 	}
@@ -113,7 +114,7 @@ func (v *readyView) doesApplySnapshot(s *view.Snapshot) string {
 		raftlog.At(s.Term, s.Index))
 }
 
-func (v *readyView) doesAppendStorage() string {
+func (v explainer) doesAppendStorage() string {
 	text := v.F("This stage adds %s to MemoryStorage, where raft reads its log. Nothing is fsynced.", saved(v.rd.Hard, v.rd.Entries))
 	if !raft.IsEmptyHardState(v.rd.Hard) {
 		text += v.T(" The lab adds the call SetHardState.")
@@ -122,7 +123,7 @@ func (v *readyView) doesAppendStorage() string {
 }
 
 // beforeSend says what must be fsynced before the messages are sent.
-func (v *readyView) beforeSend() string {
+func (v explainer) beforeSend() string {
 	switch {
 	case v.rd.MustSync:
 		return v.T("Before that, HardState and Entries must be fsynced.")
@@ -132,7 +133,7 @@ func (v *readyView) beforeSend() string {
 	return v.T("This Ready has no data that must be fsynced before.")
 }
 
-func (v *readyView) doesPublish() string {
+func (v explainer) doesPublish() string {
 	skipped, es := v.skips(), v.publishes()
 	if len(skipped) == 0 {
 		return v.doesApply(es)
@@ -145,7 +146,7 @@ func (v *readyView) doesPublish() string {
 }
 
 // doesApply is doesPublish for the entries that the store lacks.
-func (v *readyView) doesApply(es []raftpb.Entry) string {
+func (v explainer) doesApply(es []raftpb.Entry) string {
 	const listWidth = 40
 	if len(es) != 1 || es[0].Type == raftpb.EntryNormal {
 		text := v.F("This stage applies %s in memory, and answers the clients that wait for them.", v.notation.Entries(es, nil, listWidth).String())
@@ -168,7 +169,7 @@ func (v *readyView) doesApply(es []raftpb.Entry) string {
 	return v.F("This stage calls RawNode.ApplyConfChange for %s. The node uses the new configuration from now on.", change)
 }
 
-func (v *readyView) doesTriggerSnapshot() string {
+func (v explainer) doesTriggerSnapshot() string {
 	index := v.node.Applied
 	if es := v.publishes(); len(es) > 0 {
 		index = max(index, es[len(es)-1].Index)
@@ -189,4 +190,54 @@ func (v *readyView) doesTriggerSnapshot() string {
 		text += v.F(" It spares at most %d MiB.", liveLogMiB)
 	}
 	return text
+}
+
+// doesInLane is does for the sentences that differ with lanes. It returns "" for the others. What a stage will do is known
+// only when its lane can begin with the Ready.
+func (v explainer) doesInLane(s view.Stage) string {
+	lane, rd := s.Lane(), v.rd
+	switch at := v.placeInQueue(s); {
+	case v.node.StalledIn(lane) > 0:
+		return v.F("This stage waits, because the %s is stalled for %d more ticks.", lane.Title(), v.node.StalledIn(lane))
+	case s == view.Send:
+		return v.doesSendInLane()
+	case at < 0:
+		return v.F("This stage runs in the %s, after the stage send has queued the %s.", lane.Title(), lane.Message())
+	case at > 0:
+		return v.F("This stage waits, because the %s is still busy with Ready #%d.", lane.Title(), v.node.Threads.Thread(lane).Queue[0].Number)
+	case lane == view.ApplyLane && s != view.ReportApplied && v.hasEntriesToApply() && v.isOvertaken():
+		return v.T("The thread skips these entries, because raft has accepted a snapshot of the leader that has them.")
+	case lane == view.ApplyLane && v.removesItself() && v.runsBefore(view.Publish, s):
+		return ""
+	case s == view.SendResponses:
+		return v.F("This stage delivers the responses: %s. A vote or an acknowledgement counts only now, also the node's own.", v.allResponses())
+	case s == view.ReportApplied:
+		return v.F("This stage delivers MsgStorageApplyResp. raft learns from it that index %d is applied.", rd.CommittedEntries[len(rd.CommittedEntries)-1].Index)
+	}
+	return ""
+}
+
+// isOvertaken reports whether a snapshot from the leader has the committed entries of the shown Ready.
+func (v explainer) isOvertaken() bool {
+	es := v.rd.CommittedEntries
+	return max(v.node.Applied, v.node.Log.Compacted) >= es[len(es)-1].Index
+}
+
+func (v explainer) doesSendInLane() string {
+	var sentences []string
+	if len(v.rd.Messages) > 0 {
+		sentences = append(sentences, v.F("This stage gives these messages to the network: %s. ", v.messageList(v.rd.MessageGroups()))+
+			v.T("They need not wait for a save."))
+	}
+	for _, lane := range []view.Lane{view.AppendLane, view.ApplyLane} {
+		if len(v.rd.StagesIn(lane)) > 0 {
+			sentences = append(sentences, v.F("The %s gets a %s.", lane.Title(), lane.Message()))
+		}
+	}
+	return strings.Join(sentences, " ")
+}
+
+// hasEntriesToApply reports whether the stage publish has not run yet, and has entries that the store lacks.
+func (v explainer) hasEntriesToApply() bool {
+	return v.state(view.Publish) != done && len(v.publishes()) > 0
 }

@@ -106,7 +106,7 @@ func compareWithCrashed(t *testing.T, where string, v *readyView, left *view.Nod
 
 // TestACrashAfterTheReadyLosesTheBufferedCommitIndex crashes a follower that has processed a Ready with MustSync false.
 func TestACrashAfterTheReadyLosesTheBufferedCommitIndex(t *testing.T) {
-	v := newReadyView(frameOf(t, 2, script(led, "put x 1", "settle", "crash 2")...))
+	v := explainerOf(frameOf(t, 2, script(led, "put x 1", "settle", "crash 2")...))
 	if v.rd.MustSync {
 		t.Fatal("the last Ready has MustSync true")
 	}
@@ -116,7 +116,7 @@ func TestACrashAfterTheReadyLosesTheBufferedCommitIndex(t *testing.T) {
 }
 
 func TestACrashLosesAnEntryThatIsInNoReadyYet(t *testing.T) {
-	v := newReadyView(frameOf(t, 1, script(led, "tick 1", "stage 1", "put x 1")...))
+	v := explainerOf(frameOf(t, 1, script(led, "tick 1", "stage 1", "put x 1")...))
 	if got, want := v.crashNow(), "A crash now would lose entry 2/5 put x=1."; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
@@ -124,7 +124,7 @@ func TestACrashLosesAnEntryThatIsInNoReadyYet(t *testing.T) {
 
 func TestACrashLeavesASnapshotUnusedUntilTheCommitIndexIsSaved(t *testing.T) {
 	const unused = "A crash now would lose the commit index 5 (snapshot 2/5 stays on disk, but raft will not use it without that index)."
-	v := newReadyView(frameOf(t, 3, "cluster nodes=3 catchup=0", "settle", "campaign 1", "settle", "crash 3", "put a 1", "settle",
+	v := explainerOf(frameOf(t, 3, "cluster nodes=3 catchup=0", "settle", "campaign 1", "settle", "crash 3", "put a 1", "settle",
 		"snapshot 1", "restart 3", `until any(messages, .type == "MsgSnap")`, "ready 1", "deliver MsgSnap", "stage 3"))
 	if got, want := v.crashNow(), unused+" The Messages would not be sent."; got != want {
 		t.Errorf("got %q, want %q", got, want)
@@ -135,7 +135,7 @@ func TestACrashLeavesASnapshotUnusedUntilTheCommitIndexIsSaved(t *testing.T) {
 }
 
 func TestAPowerLossIsNamedIfItLosesMore(t *testing.T) {
-	v := newReadyView(frameOf(t, 1, script(led, "violate no-fsync", "put x 1", "stage 1 3")...))
+	v := explainerOf(frameOf(t, 1, script(led, "violate no-fsync", "put x 1", "stage 1 3")...))
 	if got, want := v.crashNow(), "A crash now would lose no data. A power loss would lose entry 2/5 put x=1."; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}

@@ -105,7 +105,7 @@ func (p *smallNode) keepOnlyCalls(l *listing) {
 }
 
 // markTarget marks the row that a dragged call will get.
-func (v *readyView) markTarget(row grid.Canvas, r codeRow) {
+func (v codeView) markTarget(row grid.Canvas, r codeRow) {
 	if target := v.Editor.Target; target != view.NoStage && r.line == nodecode.Find().Stages[target] {
 		row.Restyle(func(grid.Style) grid.Style { return paint.AccentStrong })
 		row.Text(markColumn, 0, paint.AccentStrong, "▸")
@@ -113,7 +113,7 @@ func (v *readyView) markTarget(row grid.Canvas, r codeRow) {
 }
 
 // hitExtension lets a tap on an empty row select the line above it.
-func (v *readyView) hitExtension(row grid.Canvas, r codeRow) {
+func (v codeView) hitExtension(row grid.Canvas, r codeRow) {
 	if r.extends != 0 {
 		item := frame.Item{Kind: frame.Code, Step: v.At, Name: nodecode.File, Number: uint64(r.extends)}
 		v.HitClickOnly(frame.SourcePane, row, grid.Rect{W: row.W(), H: 1}, item)
@@ -121,7 +121,7 @@ func (v *readyView) hitExtension(row grid.Canvas, r codeRow) {
 }
 
 // changeKey names the key with which the user changes the loop, nil for none. In the pane in focus, explainKey does that.
-func (v *readyView) changeKey() []paint.Piece {
+func (v codeView) changeKey() []paint.Piece {
 	if !v.OffersLoop || v.NoKeys || v.Touch || v.RealSource || v.Focus == frame.SourcePane {
 		return nil
 	}

@@ -14,11 +14,14 @@ import (
 
 // This file draws the exact Ready: Go's names, raft's values, and a gloss beside them. exactmarks.go has the marks of the stages.
 
+// exactView draws the exact form of the shown Ready.
+type exactView struct{ *readyView }
+
 // Exact returns the exact form of the Ready that the panes show, or of the one that waits. It returns nil if there is none, and
 // if a lesson asks for it.
-func Exact(f *frame.Frame) *exact.Ready { return newReadyView(f).exact() }
+func Exact(f *frame.Frame) *exact.Ready { return exactView{newReadyView(f)}.exact() }
 
-func (v *readyView) exact() *exact.Ready {
+func (v exactView) exact() *exact.Ready {
 	type key readyKey
 	isHidden := v.node == nil || v.hidesExact()
 	if isHidden || v.rd != nil && v.rd.IsStart() || v.rd == nil && !v.node.ReadyWaiting {
@@ -37,7 +40,7 @@ func (v *readyView) exact() *exact.Ready {
 
 // hidesExact reports whether an open question hides the Ready. Unless the step is about it, that includes one that waits,
 // whose exact form says more than its summary.
-func (v *readyView) hidesExact() bool {
+func (v exactView) hidesExact() bool {
 	return v.isAskedFor() || v.rd == nil && v.wouldMislead() && !v.LessonDetail.HasExact()
 }
 
@@ -50,6 +53,8 @@ const (
 	maxGlossShift = 4
 	// minBesideWidth is the least width with a column for the glosses. In a narrower pane, a gloss can need its own line.
 	minBesideWidth = 72
+	// minSoftStateWidth has room for each SoftState in one line.
+	minSoftStateWidth = exactIndent + len("SoftState Lead:1 RaftState:StatePreCandidate ")
 )
 
 // exactLine is a line of the pane.
@@ -59,8 +64,8 @@ type exactLine struct {
 	isFirst bool
 	x       int
 	text    []paint.Piece
-	// hasGloss is set for the line with the row's gloss.
-	hasGloss bool
+	// hasGloss is set for the line with the row's gloss. isHeading is set for the name of a field above its items.
+	hasGloss, isHeading bool
 }
 
 // exactPage is a Ready in the lines of a pane.
@@ -73,20 +78,13 @@ type exactPage struct {
 
 // DrawExact draws the whole Ready, as raft has returned it.
 func DrawExact(f *frame.Frame, c grid.Canvas) {
-	v := newReadyView(f)
-	var right []paint.Piece
-	if v.rd != nil && !v.rd.Foreign && v.InProgress() && v.current() != view.NoStage {
-		right = []paint.Piece{paint.Label(v.T("next: ")), paint.In(paint.Accent, v.current().String())}
-	} else {
-		right = v.progress()
+	v := exactView{newReadyView(f)}
+	t := newTitle(v.readyView, c.W())
+	if f.LessonDetail.HasExact() && f.Zoom == frame.NoPane { // the summary above it has the name
+		t = &title{name: paint.CellOf(paint.Title, v.T("the same Ready, as raft returns it"))}
 	}
-	room := paint.TitleRoom(c.W(), right)
-	title := v.withCause(v.title(room), room)
-	if f.LessonDetail.HasExact() && f.Zoom == frame.NoPane && v.exact() != nil { // the summary above it has the name
-		title, right = []paint.Piece{paint.In(paint.Title, v.T("the same Ready, as raft returns it"))}, nil
-	}
-	body := paint.Heading(c, title, right...)
-	v.hitTitle(c)
+	t.draw(f, c)
+	body := c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1})
 	lastRow, keys := body.Row(body.H()-1), v.exactKeys()
 	paint.WriteRight(lastRow, lastRow.W()-1, 0, keys...)
 	body = body.Sub(grid.Rect{W: body.W(), H: v.exactBodyRows(c.H())})
@@ -106,7 +104,7 @@ func DrawExact(f *frame.Frame, c grid.Canvas) {
 }
 
 // nameHiddenLines counts the lines above and below the visible ones. Those below come first if only one number has room.
-func (v *readyView) nameHiddenLines(above, below, room int) (pieces []paint.Piece) {
+func (v exactView) nameHiddenLines(above, below, room int) (pieces []paint.Piece) {
 	if below > 0 {
 		pieces = v.MoreRows(below)
 	}
@@ -119,12 +117,6 @@ func (v *readyView) nameHiddenLines(above, below, room int) (pieces []paint.Piec
 		return both
 	}
 	return pieces
-}
-
-// hitTitle lets a click on the name of the Ready open or close its exact form.
-func (v *readyView) hitTitle(c grid.Canvas) {
-	name := grid.Rect{X: exactIndent, W: paint.Width(v.formatName()), H: 1}
-	v.HitClickOnly(frame.NoPane, c, name, frame.Item{Kind: frame.Press, Name: keyaction.ExactReady.Name()})
 }
 
 // ExactKeys returns the keys of the pane that the user has opened.
@@ -145,7 +137,7 @@ func ExactKeys(f *frame.Frame) []frame.Hint {
 }
 
 // exactKeys returns the keys for the last row of the pane, nil if the bottom line has them.
-func (v *readyView) exactKeys() (pieces []paint.Piece) {
+func (v exactView) exactKeys() (pieces []paint.Piece) {
 	if !v.Exact.NamesKeys || v.NoKeys || v.Touch {
 		return nil
 	}
@@ -160,7 +152,7 @@ func (v *readyView) exactKeys() (pieces []paint.Piece) {
 }
 
 // drawNoExact says why the pane has no Ready, unless its title does.
-func (v *readyView) drawNoExact(c grid.Canvas) {
+func (v exactView) drawNoExact(c grid.Canvas) {
 	switch {
 	case v.node == nil:
 	case v.hidesExact():
@@ -172,19 +164,19 @@ func (v *readyView) drawNoExact(c grid.Canvas) {
 	case v.Exact.ByTicks && !v.HasOpenQuestion:
 		paint.WriteWrapped(c, exactIndent, 0, paint.Text, v.F("%v has taken no Ready in tick %d.", v.node.ID, v.View().Tick))
 	case v.endsWithoutReady():
-		v.drawNoReady(c)
+		drawNote(c, exactIndent, explainNoReady(v.readyView))
 	}
 }
 
 // fitExact returns the least folded form that fits, or else the most folded one. A user who selects rows can reach all fields.
-func (v *readyView) fitExact(rd *exact.Ready, width, height int) *exactPage {
+func (v exactView) fitExact(rd *exact.Ready, width, height int) *exactPage {
 	type key struct {
 		rd            *exact.Ready
 		width, height int
 		most          exact.Fold
 		unfolded      string
 	}
-	k := key{rd, width, height, exact.FoldEmpty, v.Exact.Unfolded}
+	k := key{rd, width, height, exact.FoldUnused, v.Exact.Unfolded}
 	switch {
 	case k.unfolded != "":
 		k.most = exact.FoldNothing
@@ -203,7 +195,7 @@ func (v *readyView) fitExact(rd *exact.Ready, width, height int) *exactPage {
 
 // IsFolded reports whether the row of a path stands for several others, in a pane of that size.
 func IsFolded(f *frame.Frame, path string, pane grid.Rect) bool {
-	v := newReadyView(f)
+	v := exactView{newReadyView(f)}
 	rd := v.exact()
 	if rd == nil {
 		return false
@@ -214,33 +206,66 @@ func IsFolded(f *frame.Frame, path string, pane grid.Rect) bool {
 }
 
 // exactBodyRows returns the rows that a pane of that height has between its title and its keys.
-func (v *readyView) exactBodyRows(height int) int {
+func (v exactView) exactBodyRows(height int) int {
 	if v.exactKeys() != nil {
 		height--
 	}
 	return height - 1
 }
 
-// breakRows makes the lines of a pane of that width.
-func (v *readyView) breakRows(rows exact.Rows, width int) *exactPage {
+// breakRows makes the lines of a pane of that width. The eight fields come first, and then the items of those that have any.
+func (v exactView) breakRows(rows exact.Rows, width int) *exactPage {
 	page := &exactPage{rows: rows, width: width}
 	if width >= minBesideWidth {
 		page.glossX = min(width-glossWidth, maxGlossColumn)
 	}
 	for i := range rows {
+		if rows[i].Depth == 0 {
+			page.addField(i, v.Say(rows[i].Note), grid.WidthUpTo(v.Say(rows[i].Gloss), width))
+		}
+	}
+	for i := range rows {
+		if rows[i].Depth == 0 {
+			continue
+		}
+		if rows[i-1].Depth == 0 {
+			page.lines = append(page.lines, exactLine{row: i - 1, isHeading: true})
+		}
 		page.addRow(i, v.Say(rows[i].Note), grid.WidthUpTo(v.Say(rows[i].Gloss), width))
 	}
 	return page
 }
 
-// addRow adds the lines of a row whose gloss has a width.
+// addField adds the line of one of the Ready's own fields. It has the same place in each Ready, so a long value takes no further
+// line, but the room of its gloss. In a narrow pane, the SoftState always has two lines.
+func (p *exactPage) addField(i int, note string, gloss int) {
+	r := &p.rows[i]
+	line := exactLine{row: i, isFirst: true, x: exactIndent + r.Lines(p.width)[0].X, text: paintFields(r, r.Fields)}
+	if p.glossX == 0 { // there is no room to align the values
+		line.x = exactIndent + grid.Width(r.Label) + 1
+	}
+	if note != "" {
+		line.text = append(line.text, paint.Label(note+" "))
+	}
+	if r.Part == view.PartSoftState && p.width < minSoftStateWidth {
+		second := exactLine{row: i, x: line.x, text: paintFields(r, r.Fields[1:])}
+		line.text, line.hasGloss = paintFields(r, r.Fields[:1]), r.IsEmpty()
+		p.lines = append(p.lines, line, second)
+		return
+	}
+	line.hasGloss = p.glossX > 0 || r.Stages != nil || line.x+paint.Width(line.text)+gloss < p.width
+	p.lines = append(p.lines, line)
+}
+
+// addRow adds the lines of a row inside a field. gloss is the width of its gloss.
 func (p *exactPage) addRow(i int, note string, gloss int) {
 	r, first := &p.rows[i], len(p.lines)
 	for _, line := range r.Lines(p.roomOf(r, gloss)) {
 		p.lines = append(p.lines, exactLine{row: i, x: exactIndent + line.X, text: paintFields(r, line.Fields)})
 	}
 	head, last := &p.lines[first], &p.lines[len(p.lines)-1]
-	if head.isFirst = true; p.glossX == 0 && r.Label != "" { // there is no room to align the values
+	head.isFirst = true
+	if p.glossX == 0 && r.Label != "" { // there is no room to align the values
 		head.x = exactIndent + r.LabelColumn() + grid.Width(r.Label) + 1
 	}
 	if note != "" {
@@ -253,7 +278,6 @@ func (p *exactPage) addRow(i int, note string, gloss int) {
 	switch {
 	case hasRoom(head):
 		head.hasGloss = true
-	case r.IsEmpty():
 	case p.glossX > 0:
 		head.hasGloss = true
 	case hasRoom(last):
@@ -267,7 +291,7 @@ func (p *exactPage) addRow(i int, note string, gloss int) {
 func (p *exactPage) roomOf(r *exact.Row, gloss int) int {
 	usual := p.glossX - exactIndent - 1
 	switch canShift := p.glossX+maxGlossShift+gloss < p.width; {
-	case p.glossX == 0 || r.IsEmpty():
+	case p.glossX == 0:
 		return p.width - exactIndent - 1
 	case canShift && len(r.Lines(usual+maxGlossShift)) == 1:
 		return usual + maxGlossShift
@@ -300,15 +324,17 @@ func paintFields(r *exact.Row, fields []exact.Field) (pieces []paint.Piece) {
 }
 
 // drawExactLines draws the lines that fit, around the selected or the marked one. It returns the index of the first.
-func (v *readyView) drawExactLines(c grid.Canvas, page *exactPage) (top int) {
-	marks, near := v.markRows(page.rows)
-	firstLine := func(row int) int { return slices.IndexFunc(page.lines, func(l exactLine) bool { return l.row == row }) }
+func (v exactView) drawExactLines(c grid.Canvas, page *exactPage) (top int) {
+	marks := exactMarker{tracker{v.readyView}}.markRows(page.rows)
+	firstLine := func(row int) int {
+		return slices.IndexFunc(page.lines, func(l exactLine) bool { return l.row == row && l.isFirst })
+	}
 	chosen := -1
 	if cursor := v.Cursors[frame.FieldsPane]; cursor.Kind == frame.ReadyField && v.Focus == frame.FieldsPane {
 		chosen = firstLine(page.rows.Find(cursor.Name))
 	}
 	top = v.List(c, frame.List{
-		Pane: frame.FieldsPane, Len: len(page.lines), Chosen: chosen, Near: firstLine(near),
+		Pane: frame.FieldsPane, Len: len(page.lines), Chosen: chosen,
 		Item: func(i int) frame.Item {
 			if l := &page.lines[i]; l.isFirst {
 				return frame.Item{Kind: frame.ReadyField, Node: v.ReadyNode(), Name: page.rows[l.row].Path}
@@ -325,10 +351,15 @@ func (v *readyView) drawExactLines(c grid.Canvas, page *exactPage) (top int) {
 	return top
 }
 
-func (v *readyView) drawExactLine(c grid.Canvas, page *exactPage, l *exactLine, m exactMark) {
+func (v exactView) drawExactLine(c grid.Canvas, page *exactPage, l *exactLine, m exactMark) {
 	r := &page.rows[l.row]
 	if m.isInsideNext || m.isNext && !l.isFirst {
 		c.Text(1, 0, paint.Accent, "│")
+	}
+	if l.isHeading {
+		x := c.Text(exactIndent, 0, paint.Dim, r.Label) + 1
+		c.Repeat(x, 0, c.W()-x-1, paint.Faint, '╌')
+		return
 	}
 	if l.isFirst {
 		label := paint.Dim

@@ -13,6 +13,9 @@ import (
 
 // This file marks the rows of the exact Ready with what the stages do, and have done. It reads the same states as the summary.
 
+// exactMarker makes the marks.
+type exactMarker struct{ tracker }
+
 // exactMark is the state of a row.
 type exactMark struct {
 	// sign stands before the row, and words after its gloss. Both can be empty.
@@ -36,11 +39,11 @@ func (m exactMark) besideGloss(gloss string, width int) []paint.Piece {
 	return []paint.Piece{paint.Label(gloss)}
 }
 
-// markRows returns the mark of each row, and the index of the first row that the next stage handles, or else 0.
-func (v *readyView) markRows(rows exact.Rows) (marks []exactMark, firstNext int) {
+// markRows returns the mark of each row.
+func (v exactMarker) markRows(rows exact.Rows) (marks []exactMark) {
 	marks = make([]exactMark, len(rows))
 	if v.rd == nil || v.Walk != nil { // a walk stands within the step, and the marks are those after it
-		return marks, 0
+		return marks
 	}
 	const none = -1
 	nextDepth := none
@@ -63,14 +66,13 @@ func (v *readyView) markRows(rows exact.Rows) (marks []exactMark, firstNext int)
 			nextDepth = r.Depth
 		}
 	}
-	return marks, max(slices.IndexFunc(marks, func(m exactMark) bool { return m.isNext }), 0)
+	return marks
 }
 
 // pendingSign marks what a stage has handled, and is not safe yet.
 const pendingSign = "○"
 
 func newMark(s state, words paint.Piece) exactMark {
-	words.Text = strings.TrimPrefix(words.Text, looks[done].glyph+" ")
 	m := exactMark{words: words, isNext: s == next}
 	if s != toCome {
 		m.sign = paint.In(looks[s].mark, looks[s].glyph)
@@ -86,7 +88,7 @@ var nextWords = map[view.Stage]say.Word{
 	view.SendResponses: say.Word("next: deliver them"), view.ReportApplied: say.Word("next: deliver them"),
 }
 
-func (v *readyView) markInStages(r *exact.Row) (m exactMark) {
+func (v exactMarker) markInStages(r *exact.Row) (m exactMark) {
 	stage, first := v.current(), v.state(r.Stages[0])
 	hasRoute := r.Part != view.PartMustSync && r.Part != view.PartResponses
 	if hasRoute {
@@ -112,10 +114,18 @@ func (v *readyView) markInStages(r *exact.Row) (m exactMark) {
 	return m
 }
 
+// wordsOf returns an outcome without its tick, which stands before the row.
+func (v exactMarker) wordsOf(o outcome) paint.Piece {
+	if o.words == "" {
+		return paint.Piece{}
+	}
+	return paint.In(o.style, v.Say(o.words))
+}
+
 // markOutcome says what has become of a part whose first stage has run, or will never run. Only what is safe gets the
 // usual sign of a stage that is done.
-func (v *readyView) markOutcome(part view.ReadyPart, s state) exactMark {
-	words := v.outcome(part, s)
+func (v exactMarker) markOutcome(part view.ReadyPart, s state) exactMark {
+	words := v.wordsOf(v.outcome(part, s))
 	_, isSafe := v.result(part)
 	switch {
 	case s == done && !isSafe && v.node.Down():
@@ -128,22 +138,17 @@ func (v *readyView) markOutcome(part view.ReadyPart, s state) exactMark {
 	return newMark(s, words)
 }
 
-func (v *readyView) markReads() exactMark {
-	switch s := v.stateOfReadStates(); s {
-	case done:
-		return newMark(s, paint.In(paint.Good, v.T("✓ answered")))
-	case toCome:
-		if v.InProgress() && v.current() == view.Publish {
-			s = next
-		}
-		return newMark(s, v.labelWaitingReads())
-	default:
-		return newMark(s, paint.Piece{})
+func (v exactMarker) markReads() exactMark {
+	s := v.stateOfReadStates()
+	words := v.wordsOf(v.outcomeOfReads(s))
+	if s == toCome && v.InProgress() && v.current() == view.Publish {
+		s = next
 	}
+	return newMark(s, words)
 }
 
 // markInProgram marks a part of another program's Ready. It has no stages, but its next line can name the part.
-func (v *readyView) markInProgram(part view.ReadyPart) exactMark {
+func (v exactMarker) markInProgram(part view.ReadyPart) exactMark {
 	if v.node.Kind != view.SteppedProgram {
 		return exactMark{}
 	}

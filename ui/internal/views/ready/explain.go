@@ -14,13 +14,16 @@ import (
 	"raftviz/ui/frame"
 )
 
+// explainer has the sentences about the stages of the shown Ready.
+type explainer struct{ *readyView }
+
 // Explain returns the stage of a line of code or of a stage's name, and says what it does and what a crash would lose now.
 // The stage is NoStage for the line that waits for a Ready. The text is "" for all other items.
 func Explain(f *frame.Frame, item frame.Item) (view.Stage, string) {
 	if item.Step != f.At || f.Unknown().Foreign() || f.ReadyOwner() == nil {
 		return view.NoStage, ""
 	}
-	v := newReadyView(f)
+	v := explainer{newReadyView(f)}
 	s := v.stageOfItem(item)
 	var sentences []string
 	switch {
@@ -43,7 +46,7 @@ func Explain(f *frame.Frame, item frame.Item) (view.Stage, string) {
 }
 
 // aboutWait says what the call of RawNode.Ready does, "" unless it is the node's next call.
-func (v *readyView) aboutWait() string {
+func (v explainer) aboutWait() string {
 	switch {
 	case v.current() != view.NoStage || !v.node.ReadyWaiting:
 		return ""
@@ -58,7 +61,7 @@ func (v *readyView) aboutWait() string {
 }
 
 // purpose says what a stage is for, if no Ready with that stage is shown.
-func (v *readyView) purpose(s view.Stage) string {
+func (v explainer) purpose(s view.Stage) string {
 	if isOfLoop := !s.InStart() && !s.Responds(); isOfLoop && !v.node.Loop.Has(s) {
 		return v.F("The stage %v is skipped: %s.", s, v.T("the node's Ready loop does not have this stage"))
 	}
@@ -66,7 +69,7 @@ func (v *readyView) purpose(s view.Stage) string {
 }
 
 // aboutCalls explains a stage of the shown Ready. A user's loop can call it from several lines, and each has its own steps.
-func (v *readyView) aboutCalls(s view.Stage, item frame.Item) []string {
+func (v explainer) aboutCalls(s view.Stage, item frame.Item) []string {
 	var sentences []string
 	if st := v.state(s); st == done || st == next || st == toCome { // the other sentences have the name
 		sentences = []string{s.String(), "·"}
@@ -86,7 +89,7 @@ func (v *readyView) aboutCalls(s view.Stage, item frame.Item) []string {
 }
 
 // eventsOf says what happened in the step of a stage.
-func (v *readyView) eventsOf(step *view.Step) string {
+func (v explainer) eventsOf(step *view.Step) string {
 	var events []string
 	for _, e := range step.Events {
 		if e.Kind != view.Raft {
@@ -97,7 +100,7 @@ func (v *readyView) eventsOf(step *view.Step) string {
 }
 
 // sentence returns what a stage did or will do, or why it did not run.
-func (v *readyView) sentence(s view.Stage) string {
+func (v explainer) sentence(s view.Stage) string {
 	switch v.state(s) {
 	case skipped:
 		return v.F("The stage %v is skipped: %s.", s, v.whySkipped(s))
@@ -140,7 +143,7 @@ var purposes = [...]say.Word{
 }
 
 // whySkipped returns why a stage has nothing to do.
-func (v *readyView) whySkipped(s view.Stage) string {
+func (v explainer) whySkipped(s view.Stage) string {
 	if !v.loop().Has(s) {
 		return v.T("the node's Ready loop does not have this stage")
 	}
@@ -172,7 +175,7 @@ func (v *readyView) whySkipped(s view.Stage) string {
 const liveLogMiB = setting.LiveLogBytes >> 20
 
 // snapshotNeeds says after how many entries the node takes a snapshot.
-func (v *readyView) snapshotNeeds() string {
+func (v explainer) snapshotNeeds() string {
 	needed := v.Settings.Snapshot + 1 // as in etcd, exactly Settings.Snapshot entries are not enough
 	if v.taken != nil {
 		return v.F("a snapshot needs %d applied entries (now %d)", needed, v.sinceSnapshot())
@@ -202,7 +205,7 @@ func (v *readyView) publishes() []raftpb.Entry { return v.getsToPublish()[len(v.
 
 // sinceSnapshot returns the number of entries that the node has applied since its last snapshot,
 // counted after the publish stage. v.taken must not be nil.
-func (v *readyView) sinceSnapshot() uint64 {
+func (v explainer) sinceSnapshot() uint64 {
 	last, snapshot := v.taken.Applied, v.taken.Disk.Snapshot
 	if s := v.rd.Snapshot; s != nil {
 		last, snapshot = s.Index, s.Index
@@ -215,7 +218,7 @@ func (v *readyView) sinceSnapshot() uint64 {
 
 // brokenRules returns a sentence for each rule that the node breaks, and what follows from a gap in its
 // loop. It returns "" for none.
-func (v *readyView) brokenRules() string {
+func (v explainer) brokenRules() string {
 	text := ""
 	if gap := v.node.LoopGap(); gap != nil {
 		text = v.F("%v: %s. ", v.node.ID, gap)
@@ -227,6 +230,37 @@ func (v *readyView) brokenRules() string {
 	}
 	for _, r := range broken.Rules() {
 		text += v.F("%v has the fault %v: it %s. ", v.node.ID, r, r.Summary())
+	}
+	return text
+}
+
+// crashLoss says in one sentence what a crash would lose now.
+func (v explainer) crashLoss() string {
+	switch loss := view.Loss(v.node, v.node.Remains(false)); {
+	case v.node.Remains(false).Unusable():
+		return v.T("After a crash now, the node could not start from its files.")
+	case loss != nil:
+		return v.F("A crash now would lose %s.", loss)
+	}
+	return v.T("A crash now would lose no data.")
+}
+
+// crashNow returns what a crash would lose now. It names the loss of a power failure if that is another one.
+func (v explainer) crashNow() string {
+	killed, powerLost := v.node.Remains(false), v.node.Remains(true)
+	text, loss := v.crashLoss(), view.Loss(v.node, killed)
+	switch powerLoss := view.Loss(v.node, powerLost); {
+	case powerLost == killed || killed.Unusable():
+	case powerLost.Unusable():
+		text += v.T(" After a power loss, the node could not start from its files.")
+	case say.English(powerLoss) != say.English(loss) && powerLoss != nil:
+		text += v.F(" A power loss would lose %s.", powerLoss)
+	}
+	switch {
+	case v.sentTooEarly():
+		text += v.T(" The Messages were sent before the save.")
+	case len(v.rd.Messages) > 0 && v.state(view.Send) != done:
+		text += v.T(" The Messages would not be sent.")
 	}
 	return text
 }

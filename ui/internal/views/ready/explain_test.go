@@ -16,10 +16,10 @@ import (
 // TestTheFirstSaveAfterARestartFsyncs has a Ready with a HardState and without MustSync. It is not the first Ready.
 func TestTheFirstSaveAfterARestartFsyncs(t *testing.T) {
 	lines := script(led, "put x 1", "settle", "crash 2", "restart 2", "settle", "tick 1", "ready 1", "deliver 1->2", "first 1 stage 2")
-	if got := newReadyView(frameOf(t, 2, lines...)).does(view.SaveWAL); !strings.Contains(got, "and fsyncs, although MustSync is false") {
+	if got := explainerOf(frameOf(t, 2, lines...)).does(view.SaveWAL); !strings.Contains(got, "and fsyncs, although MustSync is false") {
 		t.Errorf("the stage is explained as %q", got)
 	}
-	if v := newReadyView(frameOf(t, 2, script(lines, "stage 2")...)); !v.walSynced() || v.rd.MustSync {
+	if v := explainerOf(frameOf(t, 2, script(lines, "stage 2")...)); !v.walSynced() || v.rd.MustSync {
 		t.Errorf("Ready #%d has MustSync %v, want a fsync without MustSync", v.rd.Number, v.rd.MustSync)
 	}
 }
@@ -27,7 +27,7 @@ func TestTheFirstSaveAfterARestartFsyncs(t *testing.T) {
 func TestAStalledNodeOffersNoKeyForAStage(t *testing.T) {
 	f := frameOf(t, 1, script(led, "put x 1", "stall 1 5")...)
 	f.Page = frame.ClusterPage
-	if got, want := newReadyView(f).none(), "it waits, but n1 is stalled for 5 more ticks"; got != want {
+	if got, want := (titleMaker{newReadyView(f)}).none(), "it waits, but n1 is stalled for 5 more ticks"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
@@ -39,10 +39,10 @@ func TestTheSaveThatEndsASegmentFsyncs(t *testing.T) {
 	const valueBytes = 1024
 	fill := slices.Repeat([]string{"put x " + strings.Repeat("v", valueBytes)}, int(wal.SegmentSizeBytes)/valueBytes)
 	lines := script(script(led, fill...), "ready 1", "settle 2", "deliver 2->1", takeReady)
-	if got := newReadyView(frameOf(t, 1, lines...)).does(view.SaveWAL); !strings.Contains(got, "segment is full") {
+	if got := explainerOf(frameOf(t, 1, lines...)).does(view.SaveWAL); !strings.Contains(got, "segment is full") {
 		t.Errorf("the stage is explained as %q", got)
 	}
-	if v := newReadyView(frameOf(t, 1, script(lines, "stage 1")...)); !v.walSynced() || v.rd.MustSync {
+	if v := explainerOf(frameOf(t, 1, script(lines, "stage 1")...)); !v.walSynced() || v.rd.MustSync {
 		t.Errorf("Ready #%d has MustSync %v, want a fsync without MustSync", v.rd.Number, v.rd.MustSync)
 	}
 }
@@ -50,7 +50,7 @@ func TestTheSaveThatEndsASegmentFsyncs(t *testing.T) {
 func TestALiveNodeAlsoCountsTheBytesOfItsEntries(t *testing.T) {
 	f := frameOf(t, 1, script([]string{"cluster seed=5 snapshot=1"}, script(committing[1:], "stage 1")...)...)
 	for _, f.Live = range []bool{false, true} {
-		v := newReadyView(f)
+		v := explainerOf(f)
 		for _, text := range []string{v.whySkipped(view.TriggerSnapshot), v.does(view.TriggerSnapshot)} {
 			if strings.Contains(text, "32 MiB") != f.Live {
 				t.Errorf("with Live=%v, the pane says %q", f.Live, text)
@@ -78,9 +78,8 @@ func TestAConfChangeGoesToApplyConfChange(t *testing.T) {
 
 func TestAHardStateWithThreeNewValuesIsNotCut(t *testing.T) {
 	f := frameOf(t, 1, "cluster nodes=1", "settle", "campaign 1")
-	if got := fieldsPane(f, 80); !strings.Contains(got, "term 1→2 vote none→n1 commit 1→2 ") {
-		t.Errorf("the new values are not shown:\n%s", got)
-	}
+	matches(t, fieldsPane(f, 80), "term 2 vote n1 commit 2 ·")
+	matches(t, fieldsPane(f, 120), "term 1→2  vote none→n1  commit 1→2 ·")
 }
 
 func TestAStageNamesTheCallThatTheLabAdds(t *testing.T) {
@@ -96,9 +95,11 @@ func TestAStageNamesTheCallThatTheLabAdds(t *testing.T) {
 		{receives, view.AppendStorage, "The lab adds the call SetHardState", true},
 		{[]string{"put x 1", "until node(2).last == 5", "stage 2"}, view.AppendStorage, "SetHardState", false},
 	} {
-		got := newReadyView(frameOf(t, 2, script(led, test.lines...)...)).does(test.stage)
+		got := explainerOf(frameOf(t, 2, script(led, test.lines...)...)).does(test.stage)
 		if strings.Contains(got, test.call) != test.want {
 			t.Errorf("after %q, %v is explained as %q", test.lines, test.stage, got)
 		}
 	}
 }
+
+func explainerOf(f *frame.Frame) explainer { return explainer{newReadyView(f)} }

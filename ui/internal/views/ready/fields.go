@@ -8,103 +8,150 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
-	"raftviz/ui/internal/pane/notate"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
 	"raftviz/ui/paint"
 )
 
-// field is one field of raft's Ready struct.
-type field struct {
-	name view.ReadyPart
-	// value is the content in one line. short replaces a value that does not fit, and shortest a short one that does not
-	// fit, unless they are nil.
-	value, short, shortest []paint.Piece
-	// fit replaces these three for a field of the notation. It returns the longest form that has room.
-	fit func(width int) []paint.Piece
-	// size follows a whole value if there is room.
-	size []paint.Piece
-	// entries and messages are the items of a list, nil for other fields and while the Ready waits.
-	entries  []raftpb.Entry
-	messages []*view.Message
-	// writes counts the entries for the store. lastChange is the index of the last membership change, 0 for none.
-	writes     int
-	lastChange uint64
-	// rows has the entries, divided by view.Folded, once itemsOf has run. isOpen is set if the items have rows of their own.
-	rows   [][]raftpb.Entry
-	isOpen bool
-	// threads has the receivers of the storage messages, which follow the other messages.
-	threads []view.Lane
-	// staysInNode is set for a field with messages if none of them goes to the network.
-	staysInNode bool
-	// minor is set if the value follows from the other fields. It is shown only in a spare row.
-	minor bool
+// This file makes the fields of the box. lists.go has the values that the notation writes, and route.go the ways.
+
+// fieldMaker makes the fields of the shown Ready, or of the one that waits.
+type fieldMaker struct{ *readyView }
+
+// verbs say what a program does with a field.
+var verbs = map[view.ReadyPart]say.Word{
+	view.PartHardState: say.Word("save"), view.PartEntries: say.Word("save"), view.PartMessages: say.Word("send"),
+	view.PartCommittedEntries: say.Word("apply"), view.PartSnapshot: say.Word("save+apply"), view.PartResponses: say.Word("send"),
 }
 
-func (d *field) isEmpty() bool { return d.value == nil && d.fit == nil }
-
-// within returns the first form of the value that fits in room columns, or else the narrowest one.
-func (d *field) within(room int) []paint.Piece {
-	if d.fit != nil {
-		return d.addSize(d.fit(room), room)
-	}
-	best := d.value
-	for _, form := range [...][]paint.Piece{d.short, d.shortest} {
-		if width := paint.Width(best); form != nil && width > room && paint.Width(form) < width {
-			best = form
+// fields returns the fields with these names.
+func (v fieldMaker) fields(names []view.ReadyPart) []field {
+	all := make([]field, len(names))
+	for i, name := range names {
+		d := &all[i]
+		switch {
+		case v.isAskedFor():
+			d.absent = forms(paint.CellOf(paint.Accent, "?"))
+		case v.rd == nil:
+			*d = v.waitingField(name)
+		case !v.rd.IsStart():
+			*d = v.takenField(name)
+		}
+		d.name, d.item = name, frame.Item{Kind: frame.ReadyField, Node: v.ReadyNode(), Name: string(name)}
+		if verb, ok := verbs[name]; ok {
+			d.verb = v.Say(verb)
+		}
+		if d.fit == nil {
+			d.way = nil
 		}
 	}
-	return best
+	return all
 }
 
-func (d *field) addSize(value []paint.Piece, room int) []paint.Piece {
-	if d.size == nil || paint.Width(d.fit(notate.Whole)) > room {
-		return value
+// takenField returns the value and the way of a field of the shown Ready.
+func (v fieldMaker) takenField(name view.ReadyPart) (d field) {
+	switch rd := v.rd; name {
+	case view.PartHardState:
+		d.fit = v.hardState(rd.Hard, v.before())
+	case view.PartEntries:
+		d = v.entryField(name, rd.Entries, v.saver())
+	case view.PartMessages:
+		d = v.outgoingField()
+	case view.PartCommittedEntries:
+		d = v.entryField(name, rd.CommittedEntries, nil)
+	case view.PartSnapshot:
+		d = v.snapshotField(rd.Snapshot)
+	case view.PartResponses:
+		d = v.responseField()
+	case view.PartSoftState:
+		d.fit = v.softState(rd.Soft, v.softBefore())
+	case view.PartReadStates:
+		d.fit = v.readStates()
+	case view.PartMustSync:
+		value := paint.In(paint.Strong, fmt.Sprint(rd.MustSync))
+		d.fit, d.isMinor = forms([]paint.Piece{value, paint.Label(explainer{v.readyView}.whySynced())}, []paint.Piece{value}), true
 	}
-	return paint.Fitting(room, value, d.size)
-}
-
-// parts is the number of the fields that a node must save, send or apply.
-const parts = 5
-
-// fields returns the five parts of the Ready, and then its other fields.
-func (v *readyView) fields() []field {
-	rd := v.rd
-	messages := v.messageField(view.PartMessages, rd.Messages)
-	if v.inLanes() {
-		v.addStorageMessages(&messages)
-	}
-	all := append(make([]field, 0, parts+4), v.hardStateField(rd.Hard, v.before()), v.entryField(view.PartEntries, rd.Entries, v.saver()),
-		messages, v.entryField(view.PartCommittedEntries, rd.CommittedEntries, nil), v.snapshotField(rd.Snapshot))
-	mustSync := []paint.Piece{paint.In(paint.Strong, fmt.Sprintf("%-5t", rd.MustSync)), paint.Label(v.whySynced())}
-	if v.inLanes() {
-		all = append(all, v.responses())
-	}
-	return append(all, []field{
-		v.softState(rd.Soft, v.softBefore()),
-		{name: view.PartReadStates, value: v.readStates(), short: v.shortReadStates()},
-		{name: view.PartMustSync, value: mustSync, short: mustSync[:1], minor: !v.isAskedAbout("mustSync")},
-	}...)
-}
-
-// hardStateField returns the field HardState. before has the values with which it is compared.
-func (v *readyView) hardStateField(hs raftpb.HardState, before *view.Disk) field {
-	d := field{name: view.PartHardState, value: v.hardState(hs, before, true), short: v.hardState(hs, before, false)}
-	if d.value != nil {
-		d.shortest = text(fmt.Sprintf("t%d %s c%d", hs.Term, strings.TrimSpace(v.T("  vote "))+" "+v.nodeOrNone(view.NodeID(hs.Vote)), hs.Commit))
-	}
-	if d.value != nil && len(d.short) == len(d.value) { // all three have changed
-		d.value = closeGaps(d.value)
-		d.short = d.value
+	if d.fit != nil && v.hasWay(name) {
+		writes, lastChange := v.notation.Survey(v.rd.CommittedEntries)
+		d.way, d.outcome = tracker{v.readyView}.way(name, routeOf(name, writes, lastChange))
 	}
 	return d
 }
 
-// closeGaps returns pieces with one blank between the values, in place of two.
-func closeGaps(pieces []paint.Piece) []paint.Piece {
-	for i := range pieces {
-		pieces[i].Text = strings.Replace(pieces[i].Text, "  ", " ", 1)
+// hasWay reports whether a field of the shown Ready leaves raft. With lanes, all its messages can stay in the node.
+func (v fieldMaker) hasWay(name view.ReadyPart) bool {
+	switch name {
+	case view.PartMessages:
+		return len(v.rd.Messages) > 0
+	case view.PartResponses:
+		return len(v.rd.PeerResponses()) > 0
 	}
-	return pieces
+	return true
+}
+
+// waitingField returns a field of the Ready that waits: raft has collected its content, and the node has not taken it yet. The
+// field is empty if no Ready waits.
+func (v fieldMaker) waitingField(name view.ReadyPart) (d field) {
+	rd, entries, committed := v.node.OutlineInLog()
+	w := v.node.Waiting
+	if rd == nil {
+		return v.unknownField(name)
+	}
+	switch name {
+	case view.PartHardState:
+		d.fit = v.hardState(rd.Hard, hardBefore(v.node))
+	case view.PartEntries:
+		d.fit = v.waitingEntries(name, entries, v.node)
+	case view.PartMessages:
+		d.fit = v.waitingMessages(name, w.Messages)
+	case view.PartCommittedEntries:
+		d.fit = v.waitingEntries(name, committed, nil)
+	case view.PartSnapshot:
+		d = v.snapshotField(rd.Snapshot)
+	case view.PartResponses:
+		d.fit = v.waitingMessages(name, w.Responses)
+	case view.PartSoftState:
+		d.fit = v.softState(rd.Soft, &w.SoftBefore)
+	case view.PartReadStates:
+		d.fit = v.readCount(w.Reads)
+	case view.PartMustSync: // raft computes it when the Ready is taken
+		d.absent = forms(paint.CellOf(paint.Faint, "?"))
+	}
+	writes, lastChange := 0, uint64(0)
+	if name == view.PartCommittedEntries && committed.Len() > 0 {
+		writes, lastChange = v.notation.SurveyLog(v.node.Log, committed)
+	}
+	d.way, _ = tracker{v.readyView}.way(name, routeOf(name, writes, lastChange))
+	return d
+}
+
+// unknownField is waitingField if no Ready waits, or if the steps say only that one waits.
+func (v fieldMaker) unknownField(name view.ReadyPart) field {
+	switch {
+	case v.node.ReadyWaiting && !slices.Contains(fiveParts, name):
+		return field{absent: forms(paint.CellOf(paint.Faint, "?"))}
+	case v.node.ReadyWaiting:
+		return field{absent: func(width int) []paint.Piece {
+			return paint.CellOf(paint.Faint, grid.Fit(width, v.T("? not known until it is taken"), v.T("? not known"), "?"))
+		}}
+	case name == view.PartSnapshot:
+		return v.snapshotField(nil)
+	}
+	return field{}
+}
+
+// forms returns a function for field.fit that chooses the first form with room, or else the last one.
+func forms(all ...[]paint.Piece) func(width int) []paint.Piece {
+	return func(width int) []paint.Piece {
+		for _, form := range all {
+			if paint.Width(form) <= width {
+				return form
+			}
+		}
+		return all[len(all)-1]
+	}
 }
 
 // text returns the value of a field that has only a plain text, nil for "".
@@ -123,30 +170,30 @@ func change(old, value string) []paint.Piece {
 	return []paint.Piece{paint.Label(old), paint.In(paint.Accent, "→"), paint.In(paint.Strong, value)}
 }
 
-func (v *readyView) nodeOrNone(id view.NodeID) string {
+func (v fieldMaker) nodeOrNone(id view.NodeID) string {
 	if id == 0 {
 		return v.T("none")
 	}
 	return v.Node(id)
 }
 
-// softState returns the field SoftState. Its short form has only the role if that has changed, and else the leader.
-func (v *readyView) softState(s, before *raft.SoftState) field {
-	d := field{name: view.PartSoftState}
+// softState returns the forms of a SoftState, nil for none. The short ones have only the role if that has changed, and else the leader.
+func (v fieldMaker) softState(s, before *raft.SoftState) func(width int) []paint.Piece {
 	if s == nil {
-		return d
+		return nil
 	}
-	role := change(v.Say(view.Role(before.RaftState)), v.Say(view.Role(s.RaftState)))
+	newRole := v.Say(view.Role(s.RaftState))
+	role := change(v.Say(view.Role(before.RaftState)), newRole)
 	lead := append(paint.CellOf(paint.Dim, v.T("lead ")), change(v.nodeOrNone(view.NodeID(before.Lead)), v.nodeOrNone(view.NodeID(s.Lead)))...)
-	d.value, d.short = slices.Concat(role, text("  "), lead), role
+	whole := slices.Concat(role, text("  "), lead)
 	if before.RaftState == s.RaftState {
-		d.short = lead
+		return forms(whole, lead)
 	}
-	return d
+	return forms(whole, role, paint.CellOf(paint.Strong, newRole))
 }
 
 // softBefore returns the SoftState that the one of the Ready replaces. If that is not known, it returns the Ready's own.
-func (v *readyView) softBefore() *raft.SoftState {
+func (v fieldMaker) softBefore() *raft.SoftState {
 	if v.taken == nil || v.taken.Ready != v.rd {
 		return v.rd.Soft
 	}
@@ -160,68 +207,67 @@ func (v *readyView) softBefore() *raft.SoftState {
 	return v.rd.Soft
 }
 
-// hardState returns the HardState. A value that has changed has its old value before it: "4→5". The other
-// values are left out unless all is set.
-func (v *readyView) hardState(hs raftpb.HardState, before *view.Disk, all bool) []paint.Piece {
+// hardState returns the forms of a HardState, nil for an empty one. A value that has changed has its old value before it:
+// "4→5". The shorter forms leave out the other values, and then the old ones.
+func (v fieldMaker) hardState(hs raftpb.HardState, before *view.Disk) func(width int) []paint.Piece {
 	if raft.IsEmptyHardState(hs) {
 		return nil
 	}
-	var ps []paint.Piece
+	var all, changes, news [][]paint.Piece
 	add := func(label, old, value string) {
-		if old == value && !all {
-			return
+		name := paint.CellOf(paint.Dim, strings.TrimLeft(label, " "))
+		all = append(all, slices.Concat(name, change(old, value)))
+		if old != value {
+			changes, news = append(changes, all[len(all)-1]), append(news, append(name, paint.In(paint.Strong, value)))
 		}
-		if ps == nil {
-			label = strings.TrimLeft(label, " ")
-		}
-		ps = append(append(ps, paint.Label(label)), change(old, value)...)
 	}
 	add(v.T("term "), fmt.Sprint(before.Term), fmt.Sprint(hs.Term))
 	add(v.T("  vote "), v.nodeOrNone(before.Vote), v.nodeOrNone(view.NodeID(hs.Vote)))
 	add(v.T("  commit "), fmt.Sprint(before.Commit), fmt.Sprint(hs.Commit))
-	return ps
+	if changes == nil {
+		return forms(joinWith("  ", all), joinWith(" ", all))
+	}
+	whole, short := joinWith("  ", all), forms(joinWith("  ", changes), joinWith(" ", changes), joinWith(" ", news))
+	return func(width int) []paint.Piece {
+		if paint.Width(whole)+minArrow <= width { // the arrow says more than the unchanged values
+			return whole
+		}
+		return short(width)
+	}
 }
 
-// before returns what was on the disk when the node took the Ready. If that is not known,
-// it returns the Ready's own HardState.
-func (v *readyView) before() *view.Disk {
-	if v.taken != nil && v.taken.Kind != view.RecordedProgram {
-		return hardBefore(v.taken)
+// joinWith returns texts as one, with a separator between them.
+func joinWith(separator string, texts [][]paint.Piece) (all []paint.Piece) {
+	for i, t := range texts {
+		if i > 0 {
+			all = append(all, paint.Plain(separator))
+		}
+		all = append(all, t...)
 	}
-	if v.taken != nil && v.taken.Ready == v.rd { // the disk of another program is unknown
-		n := v.Step(max(v.Ready[0].Step-1, v.Oldest)).View.Node(v.taken.ID)
-		return &view.Disk{Term: n.Term, Vote: n.Vote, Commit: n.Commit}
-	}
-	hs := v.rd.Hard
-	return &view.Disk{Term: hs.Term, Vote: view.NodeID(hs.Vote), Commit: hs.Commit}
+	return all
 }
 
-func (v *readyView) readStates() []paint.Piece {
+// readStates returns the forms of the ReadStates, nil for none.
+func (v fieldMaker) readStates() func(width int) []paint.Piece {
 	if v.node.Kind == view.RecordedProgram {
 		return v.readCount(int(v.rd.RecordedReads))
 	}
-	parts := make([]string, len(v.rd.ReadStates))
-	for i, r := range v.rd.ReadStates {
-		parts[i] = v.F("request %s may read at index %d", r.RequestCtx, r.Index)
-	}
-	return text(strings.Join(parts, v.T(", ")))
-}
-
-func (v *readyView) shortReadStates() []paint.Piece {
-	var indexes []string
-	for _, r := range v.rd.ReadStates {
-		indexes = append(indexes, fmt.Sprint(r.Index))
-	}
-	if indexes == nil {
+	reads := v.rd.ReadStates
+	if len(reads) == 0 {
 		return nil
 	}
-	return text(v.F("read index %s", strings.Join(indexes, ", ")))
+	whole := say.Each(reads, func(r raft.ReadState) string { return v.F("request %s may read at index %d", r.RequestCtx, r.Index) })
+	indexes := strings.Join(say.Each(reads, func(r raft.ReadState) string { return fmt.Sprint(r.Index) }), ", ")
+	return forms(text(strings.Join(whole, v.T(", "))), text(v.F("read index %s", indexes)), text(v.F("index %s", indexes)), lengthOf(len(reads)))
 }
 
-// readCount returns the value of ReadStates if only their number is known.
-func (v *readyView) readCount(n int) []paint.Piece {
+// readCount is readStates if only their number is known.
+func (v fieldMaker) readCount(n int) func(width int) []paint.Piece {
 	if n == 0 {
 		return nil
 	}
-	return text(v.Plural(n, "1 confirmed read", "%d confirmed reads"))
+	return forms(text(v.Plural(n, "1 confirmed read", "%d confirmed reads")), lengthOf(n))
 }
+
+// lengthOf returns the shortest form of a list, as the exact Ready has it.
+func lengthOf(n int) []paint.Piece { return text(fmt.Sprint("len ", n)) }

@@ -8,7 +8,6 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
-	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/paint"
@@ -23,8 +22,6 @@ const (
 	minLaneRows = 4
 	// minQueueWidth has room for the numbers of three Readies.
 	minQueueWidth = len("#10 #11 #12 ")
-	// maxQueueRows is the number of messages of a queue that get a row each.
-	maxQueueRows = 4
 	// minIndentedWidth is the least width of a pane whose stages and queues begin behind the names of the lanes.
 	minIndentedWidth = 48
 )
@@ -37,15 +34,10 @@ type lane struct {
 	// rd is the Ready whose stages are drawn, nil for none.
 	rd     *view.Ready
 	stages []place
-	// queueRows is the number of rows for the queue.
-	queueRows int
 }
 
-// hasLanes reports whether the node runs with AsyncStorageWrites.
-func (v *readyView) hasLanes() bool { return v.node != nil && v.node.Threads != nil }
-
 // drawLanes draws the lanes one below another: each with its queue, and the stages for the first Ready in it.
-func (v *readyView) drawLanes(c grid.Canvas) {
+func (v stageView) drawLanes(c grid.Canvas) {
 	lanes := say.Each(view.Lanes(), func(l view.Lane) *lane { return v.lane(l, c.W()) })
 	if c.H() < minLaneRows {
 		v.drawLanesInARow(c, lanes)
@@ -53,18 +45,35 @@ func (v *readyView) drawLanes(c grid.Canvas) {
 	}
 	title := []paint.Piece{paint.In(paint.Title, v.T("lanes")), paint.Label(v.F(" of %s", v.Node(v.node.ID)))}
 	body := paint.Heading(c, title, v.placesKey(c.W(), title)...)
-	withStages := shareRows(lanes, body.H())
 	y := 0
-	for _, l := range lanes {
-		row := body.Row(y)
-		row.Text(3, 0, paint.Strong, l.String())
-		paint.Write(row, laneColumn, 0, row.W()-1, v.laneState(l, row.W()-1-laneColumn, !withStages)...)
-		y++
-		if withStages {
-			y += v.drawLaneStages(body.Sub(grid.Rect{X: indent(c.W()), Y: y, W: body.W(), H: body.H() - y}), l)
-		}
-		y += v.drawQueue(body.Sub(grid.Rect{X: indent(c.W()), Y: y, W: body.W() - indent(c.W()) - 1, H: l.queueRows}), l)
+	for i, rows := range laneHeights(body.H()) {
+		v.drawLane(body.Sub(grid.Rect{Y: y, W: body.W(), H: rows}), lanes[i])
+		y += rows
 	}
+}
+
+// laneHeights divides some rows between the lanes. Raft's lane has the least to show, and the append thread the most.
+func laneHeights(rows int) [3]int {
+	const mostRows = 18 // more would only part the lanes
+	rows = min(rows, mostRows)
+	raft, apply := max(rows/4, 1), max(rows*3/10, 1)
+	return [...]int{raft, rows - raft - apply, apply}
+}
+
+// drawLane draws the name of a lane with the numbers of all Readies in its queue. Its stages and the first messages of its queue
+// follow, as far as the canvas has rows.
+func (v stageView) drawLane(c grid.Canvas, l *lane) {
+	hasStages := height(l.stages) < c.H()
+	c.Text(3, 0, paint.Strong, l.String())
+	paint.Write(c, laneColumn, 0, c.W()-1, v.laneState(l, c.W()-1-laneColumn, !hasStages)...)
+	x, y := indent(c.W()), 1
+	if hasStages {
+		for _, p := range l.stages {
+			v.drawLaneStage(c, x+p.x, y+p.y, l.rd, p.Stage)
+		}
+		y += height(l.stages)
+	}
+	v.drawQueue(c.Sub(grid.Rect{X: x, Y: y, W: c.W() - x - 1, H: c.H() - y}), l)
 }
 
 // indent returns the column of a lane's stages and queue, in a pane of that width.
@@ -76,7 +85,7 @@ func indent(width int) int {
 }
 
 // lane returns a lane of the node for a pane of that width. An idle lane has its stages of the shown Ready.
-func (v *readyView) lane(which view.Lane, width int) *lane {
+func (v stageView) lane(which view.Lane, width int) *lane {
 	l := &lane{Lane: which, queue: v.node.Threads.Responses}
 	if which != view.RaftLane {
 		l.queue = say.Each(v.node.Threads.Thread(which).Queue, func(rd *view.Ready) view.Responses { return view.Responses{Lane: which, Ready: rd} })
@@ -90,28 +99,8 @@ func (v *readyView) lane(which view.Lane, width int) *lane {
 	return l
 }
 
-// shareRows gives the queues the spare rows of a pane. It reports whether there is room for the stages.
-func shareRows(lanes []*lane, rows int) (withStages bool) {
-	spare, stageRows := rows-len(lanes), 0
-	for _, l := range lanes {
-		stageRows += height(l.stages)
-	}
-	if withStages = stageRows <= spare; withStages {
-		spare -= stageRows
-	}
-	for range maxQueueRows {
-		for _, l := range lanes {
-			if spare > 0 && l.queueRows < len(l.queue) {
-				l.queueRows++
-				spare--
-			}
-		}
-	}
-	return withStages
-}
-
 // drawLanesInARow draws the lanes side by side. A second row has their next stages.
-func (v *readyView) drawLanesInARow(c grid.Canvas, lanes []*lane) {
+func (v stageView) drawLanesInARow(c grid.Canvas, lanes []*lane) {
 	// Raft's lane has the least to show, and the append thread the most.
 	room := c.W() - 3
 	edges := []int{3, 3 + room/4, 3 + room*2/3, c.W()}
@@ -127,7 +116,7 @@ func (v *readyView) drawLanesInARow(c grid.Canvas, lanes []*lane) {
 
 // laneState returns the numbers of the Readies in a lane's queue, and its stall, for room columns. withStage adds the
 // next stage if it fits.
-func (v *readyView) laneState(l *lane, room int, withStage bool) []paint.Piece {
+func (v stageView) laneState(l *lane, room int, withStage bool) []paint.Piece {
 	var stall, stage []paint.Piece
 	if left := v.node.StalledIn(l.Lane); left > 0 {
 		text := v.F("stalled for %d more ticks", left)
@@ -167,33 +156,19 @@ func queueNumbers(queue []view.Responses, room int) string {
 	return text
 }
 
-// drawLaneStages draws the stages of a lane, and returns the number of their rows.
-func (v *readyView) drawLaneStages(c grid.Canvas, l *lane) int {
-	for _, p := range l.stages {
-		v.drawLaneStage(c, p.x, p.y, l.rd, p.Stage)
-	}
-	return height(l.stages)
-}
-
 // drawLaneStage draws a stage of a Ready with its state. Only the stages of the shown Ready can be selected.
-func (v *readyView) drawLaneStage(c grid.Canvas, x, y int, rd *view.Ready, s view.Stage) {
+func (v stageView) drawLaneStage(c grid.Canvas, x, y int, rd *view.Ready, s view.Stage) {
 	if rd != v.rd {
 		l := looks[stateInLane(v.node, rd, s)]
 		c.Text(c.Text(x, y, l.mark, l.glyph+" "), y, l.name, s.String())
 		return
 	}
-	l := looks[v.state(s)]
-	v.name(c, c.Text(x, y, l.mark, l.glyph+" "), y, s)
-	ends := &v.Ends[v.pane]
-	if ends[0].Kind != frame.Stage || ends[0].Step != v.At {
-		ends[0] = v.stageItem(s)
-	}
-	ends[1] = v.stageItem(s)
+	stageName{x: x, y: y, text: s.String(), look: looks[v.state(s)], item: v.stageItem(s), canBeSelected: true}.draw(v.Frame, v.pane, c)
 }
 
-// drawQueue draws a row for each of the first messages in a lane's queue, and returns the number of rows.
-func (v *readyView) drawQueue(c grid.Canvas, l *lane) int {
-	for y, r := range l.queue[:l.queueRows] {
+// drawQueue draws a row for each of the first messages in a lane's queue.
+func (v stageView) drawQueue(c grid.Canvas, l *lane) {
+	for y, r := range l.queue[:min(len(l.queue), c.H())] {
 		number := paint.In(paint.Accent, fmt.Sprintf("#%d ", r.Ready.Number))
 		if l.Lane == view.RaftLane {
 			paint.Write(c, 0, y, c.W(), number, paint.Plain(strings.Join(r.Types(), ", ")))
@@ -206,14 +181,13 @@ func (v *readyView) drawQueue(c grid.Canvas, l *lane) int {
 		}
 		paint.Write(c, 0, y, c.W(), paint.Fitting(c.W(), long, responses)...)
 	}
-	return l.queueRows
 }
 
 // queuedEntriesWidth leaves room for the other parts of a storage message.
 const queuedEntriesWidth = 26
 
 // storageMessage returns the content of the MsgStorageAppend or the MsgStorageApply of a Ready.
-func (v *readyView) storageMessage(r view.Responses) []paint.Piece {
+func (v stageView) storageMessage(r view.Responses) []paint.Piece {
 	rd := r.Ready
 	if r.Lane == view.ApplyLane {
 		return notate.Paint(v.notation.Entries(rd.CommittedEntries, nil, queuedEntriesWidth))
@@ -231,12 +205,12 @@ func (v *readyView) storageMessage(r view.Responses) []paint.Piece {
 	if len(parts) == 0 {
 		return paint.CellOf(paint.Dim, v.T("no data"))
 	}
-	return joined(parts)
+	return joinWith(" ", parts)
 }
 
 // responsesOf returns the responses that wait for a storage message, nil for none. It leaves out the thread's own report,
 // unless there is no other response.
-func (v *readyView) responsesOf(r view.Responses) []paint.Piece {
+func (v stageView) responsesOf(r view.Responses) []paint.Piece {
 	list := strings.Join(r.Types(), ", ")
 	if r.Lane == view.AppendLane && len(r.Ready.Append.Responses) > 0 {
 		list = v.messageList(groupsOf(r.Ready.Append.Responses))
@@ -245,9 +219,4 @@ func (v *readyView) responsesOf(r view.Responses) []paint.Piece {
 		return nil
 	}
 	return []paint.Piece{paint.Label(v.T("  then ")), paint.Plain(list)}
-}
-
-// groupsOf groups messages by type and receiver.
-func groupsOf(messages []*view.Message) []view.MessageGroup {
-	return (&view.Ready{Messages: messages}).MessageGroups()
 }

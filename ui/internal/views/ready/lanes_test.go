@@ -46,8 +46,8 @@ func TestAReadyThatHasWaitedForLongKeepsItsState(t *testing.T) {
 	if len(f.Ready) != 1 || f.At <= frame.LookBack {
 		t.Fatalf("%d steps of the Ready are known at step %d, want only the last one", len(f.Ready), f.At)
 	}
-	got := fieldsPane(f, 100)
-	for _, want := range []string{"stage 3 of 4", "WAL ✓ on disk", "network ✓ sent"} {
+	got := fieldsPane(f, 120)
+	for _, want := range []string{"stage 3 of 4", "WAL     ✓ on disk", "network ✓ sent"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("%q is not shown:\n%s", want, got)
 		}

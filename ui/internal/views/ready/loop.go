@@ -70,35 +70,28 @@ func (p *smallNode) notCalled(r codeRow) codeRow {
 
 // listing returns the code for the pane. l has its size.
 func (p *smallNode) listing(l listing) listing {
-	l.file, l.isModel, l.isOnSlide = nodecode.File, true, p.Lesson != nil
+	l.file, l.isModel, l.keptRows = nodecode.File, true, leastRows/2
+	if p.Lesson != nil { // its text relies on the rows
+		l.keptRows = leastRows
+	}
 	if remark := differences.RemarkAt(p.Frame, differences.SmallNode, p.ReadyNode(), p.askingStep().View.Step); remark != "" {
 		l.difference = p.Say(remark)
 	}
 	switch {
 	case p.RealSource:
 		p.addCallee(&l)
-		l.addDifference()
 		p.hideOldMarks(l.rows)
 		p.hideOldMarks(l.below)
 	case p.stage.InStart() && p.EditedLoop == nil:
-		l.addDifference()
 		p.addFunction(&l, p.Config.Function())
 		p.addOutside(&l)
 	default:
-		l.notes = append(l.notes, p.differences(&l)...)
+		l.notes = p.differences()
 		p.addLoop(&l)
+		return l
 	}
-	if p.isOverview() && p.Lesson == nil && !p.RealSource {
-		l.below = nil
-	}
+	l.footRows = max(l.footRows, l.rowsBelow())
 	return l
-}
-
-// addDifference makes the difference the first note, unless the notes have it.
-func (l *listing) addDifference() {
-	if l.difference != "" && !slices.Contains(l.notes, l.difference) {
-		l.notes = slices.Insert(l.notes, 0, l.difference)
-	}
 }
 
 // addCallee adds the function that the present line calls. The program does not have etcd's functions. For those, it adds
@@ -106,7 +99,7 @@ func (l *listing) addDifference() {
 func (p *smallNode) addCallee(l *listing) {
 	present := p.present()
 	if present == 0 {
-		l.notes = p.differences(l)
+		l.notes = p.differences()
 		p.addLoop(l)
 		return
 	}
@@ -138,12 +131,10 @@ func (p *smallNode) addCallee(l *listing) {
 
 func anyParagraph(string) bool { return true }
 
-// differences says what the program would do differently in this step, or else how the node's raft differs from the program's.
-func (p *smallNode) differences(l *listing) []string {
+// differences says how the node's raft differs from the program's.
+func (p *smallNode) differences() []string {
 	switch {
 	case p.node == nil:
-	case l.difference != "":
-		return []string{l.difference}
 	case p.Settings.Async:
 		return []string{p.T("With AsyncStorageWrites the dim lines differ: two more goroutines save and apply, without Advance.")}
 	case p.node.Raft != view.Raft35:
@@ -176,10 +167,9 @@ func commentRows(f nodecode.Function, width int, isWanted func(paragraph string)
 	return rows
 }
 
-// addLoop adds the loop with the stages in the node's order. It also adds those that it never runs. A short pane has no rows
-// for closing braces.
+// addLoop adds the loop with the stages in the node's order. It also adds those that it never runs.
 func (p *smallNode) addLoop(l *listing) {
-	l.title, l.showsEnd = p.T("the Ready loop"), true
+	l.title = p.T("the Ready loop")
 	for line := p.Loop; line <= p.Take; line++ {
 		p.add(l, line)
 	}
@@ -194,27 +184,28 @@ func (p *smallNode) addLoop(l *listing) {
 		p.add(l, line)
 	}
 	p.addOutside(l)
-	if l.rowsAbove()+len(l.rows)+l.rowsBelow() > l.height {
+	room := l.height - l.rowsAbove()
+	l.footRows, l.footTitle = footRows(room, len(l.rows)), p.T("outside the loop")
+	if len(l.rows)+l.footRows > room {
 		l.rows = slices.DeleteFunc(l.rows, func(r codeRow) bool { return strings.TrimSpace(r.text) == "}" })
 	}
 	if p.EditedLoop != nil {
 		p.showChanges(l)
 		l.alignLeft() // first, so that the calls keep their columns
 		p.keepCallsVisible(l)
+		l.footRows, l.footTitle = l.rowsBelow(), ""
 		return
 	}
-	if p.LessonDetail.HasLoop() && !p.hasSelectedLine() {
-		p.fitBelowLesson(l)
-	}
-	if isWrong := p.faulty != nil || !slices.Equal(stages, view.Stages()); isWrong && p.stage != view.NoStage && !p.needsAllLines() {
-		p.keepFaultsVisible(l)
-	}
+	p.fitLoop(l, room-l.footRows)
 	l.alignLeft()
+	if l.footRows == 0 && !p.hasSelectedLine() {
+		l.coverFirstRow()
+	}
 }
 
 // loopOfCode returns the loop of the shown Ready, or while the node waits for a Ready the loop for that one. A loop
 // that the user changes comes first.
-func (v *readyView) loopOfCode() view.Loop {
+func (v codeView) loopOfCode() view.Loop {
 	if v.EditedLoop != nil {
 		return *v.EditedLoop
 	}
@@ -222,15 +213,6 @@ func (v *readyView) loopOfCode() view.Loop {
 		return v.node.Loop
 	}
 	return v.loop()
-}
-
-// keepFaultsVisible drops the lines that the Ready skips, if a pane is too low for all that process it.
-func (p *smallNode) keepFaultsVisible(l *listing) {
-	rowsBefore := int(p.Take - p.Loop + 1)
-	if len(l.rows)-rowsBefore+l.rowsBelow() <= l.height-len(l.notes) {
-		return
-	}
-	l.rows = slices.DeleteFunc(l.rows, func(r codeRow) bool { return r.hasMark && r.state == skipped && !p.hasFault(r) })
 }
 
 // hasFault reports whether the node does something else in the line of a row.

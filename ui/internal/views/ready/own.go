@@ -28,7 +28,7 @@ func (v *readyView) lastTaken() *view.Ready {
 
 // awaitsOtherLoop reports whether the node has got another loop since it took its last Ready, and the pane cannot show that
 // loop yet. The pane knows a user's file only from a Ready that has run it. rd is the result of lastTaken.
-func (v *readyView) awaitsOtherLoop(rd *view.Ready) bool {
+func (v codeView) awaitsOtherLoop(rd *view.Ready) bool {
 	change := v.loopChangeSinceTake()
 	if change == nil || v.node == nil {
 		return false
@@ -39,7 +39,7 @@ func (v *readyView) awaitsOtherLoop(rd *view.Ready) bool {
 }
 
 // loopChangeSinceTake returns the last event that has set the node's loop since it took its last Ready, nil for none.
-func (v *readyView) loopChangeSinceTake() *view.Event {
+func (v codeView) loopChangeSinceTake() *view.Event {
 	for i := v.At; i >= max(v.Oldest, v.At-frame.LookBack); i-- {
 		s := v.Step(i)
 		if s.Kind == view.KindTake && s.Node == v.ReadyNode() {
@@ -53,7 +53,7 @@ func (v *readyView) loopChangeSinceTake() *view.Event {
 }
 
 // ownListing returns the user's file, with a mark for each call. rd is the result of lastTaken, and has Code.
-func (v *readyView) ownListing(rd *view.Ready, l listing) listing {
+func (v codeView) ownListing(rd *view.Ready, l listing) listing {
 	l.file = filepath.Base(rd.Code.File)
 	l.title = l.file
 	marks, present := v.ownMarks(rd)
@@ -66,7 +66,7 @@ func (v *readyView) ownListing(rd *view.Ready, l listing) listing {
 }
 
 // ownMarks returns the states of the lines in the user's file, and the present line.
-func (v *readyView) ownMarks(rd *view.Ready) (marks map[int]state, present int) {
+func (v codeView) ownMarks(rd *view.Ready) (marks map[int]state, present int) {
 	code, chosen := rd.Code, v.chosen()
 	marks = map[int]state{}
 	if chosen == view.NoStage && v.node != nil && v.node.Up {
@@ -139,48 +139,4 @@ func (v *readyView) stepAt(i int) *view.Step {
 		return v.Ready[i+1]
 	}
 	return v.ran[v.plan()[i]]
-}
-
-// countingEvents has the event whose Count says how many entries or messages a call for a stage has got.
-var countingEvents = map[view.Stage]view.EventKind{
-	view.SaveWAL: view.SavedWAL, view.AppendStorage: view.AppendedStorage, view.Send: view.Sent, view.Publish: view.Published,
-}
-
-// leftOut reports whether the calls for stage s that have run did not get all of a part.
-func (v *readyView) leftOut(part view.ReadyPart, s view.Stage) bool {
-	if v.rd.Code == nil || len(v.Ready) == 0 {
-		return false
-	}
-	left := map[view.ReadyPart]int{
-		view.PartHardState: 1, view.PartEntries: len(v.rd.Entries),
-		view.PartMessages: len(v.rd.Messages), view.PartCommittedEntries: len(v.rd.CommittedEntries),
-	}[part]
-	kind, isCounted := countingEvents[s]
-	for _, step := range v.Ready {
-		for _, e := range step.Events {
-			switch {
-			case part == view.PartHardState:
-				if e.SavedHardState() {
-					left--
-				}
-			case isCounted && e.Kind == kind:
-				left -= e.EntryCount() + e.MessageCount()
-			}
-		}
-	}
-	return left > 0
-}
-
-// partState returns the state of stage s for one part of the Ready.
-func (v *readyView) partState(part view.ReadyPart, s view.Stage) state {
-	state := v.state(s)
-	switch {
-	case v.ran[s] == nil || state == failed:
-		return state
-	case !v.leftOut(part, s):
-		return done
-	case state == done:
-		return skipped
-	}
-	return state
 }

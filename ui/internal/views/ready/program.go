@@ -20,7 +20,7 @@ import (
 
 // steppedCode is the user's code as one node runs it at the shown step.
 type steppedCode struct {
-	*readyView
+	codeView
 	// states has the marks of the loop's lines, and steps the step that has run each one for the shown Ready.
 	states map[int]state
 	steps  map[int]*view.Step
@@ -30,8 +30,8 @@ type steppedCode struct {
 	failure *view.Event
 }
 
-func (v *readyView) steppedCode() *steppedCode {
-	p := &steppedCode{readyView: v, states: map[int]state{}, steps: map[int]*view.Step{}}
+func (v codeView) steppedCode() *steppedCode {
+	p := &steppedCode{codeView: v, states: map[int]state{}, steps: map[int]*view.Step{}}
 	p.present = view.Source{File: v.Program.Loop.File, Line: v.Program.Waits}
 	if v.node == nil {
 		return p
@@ -139,9 +139,30 @@ func (p *steppedCode) listing(l listing) listing {
 		p.addRows(&l, part)
 	}
 	if first == p.Program.Loop {
-		l.top = slices.IndexFunc(l.rows, func(r codeRow) bool { return r.number == p.Program.Waits })
+		l.top = max(l.find(func(r codeRow) bool { return r.number == p.Program.Waits }), 0)
+		l.footRows, l.values = min(l.height/rowsPerFootRow, maxValueRows), p.lastValues()
 	}
 	return l
+}
+
+// The foot of a program's loop gets one of rowsPerFootRow rows, and at most maxValueRows.
+const rowsPerFootRow, maxValueRows = 10, 2
+
+// lastValues returns what the last statement has done, after the number of its line. Its own row can be too short for that.
+func (p *steppedCode) lastValues() []paint.Piece {
+	if r := p.row(p.present); r.remark != "" && r.state != next {
+		return withRemark(fmt.Sprintf(":%d %s", r.number, r.remark), p.changesIn(p.steps[r.number]))
+	}
+	for _, s := range slices.Backward(p.Ready) {
+		e := eventOf(s, view.RanStatement)
+		if e == nil || p.rd == nil {
+			continue
+		}
+		if values := withRemark(p.seenIn(s), p.changesIn(s)); values != nil {
+			return slices.Concat(paint.CellOf(paint.Faint, fmt.Sprintf(":%d ", e.Line())), values)
+		}
+	}
+	return nil
 }
 
 // openedLine returns the line of the loop whose calls the user has opened.
@@ -245,7 +266,7 @@ func (p *steppedCode) drawPresentLine(c grid.Canvas) {
 }
 
 // listStatements adds what each statement has done for the shown Ready, after the number of its line.
-func (v *readyView) listStatements(to *actions) {
+func (v codeView) listStatements(to *actions) {
 	for i := 1; i < len(v.Ready) && v.rd != nil; i++ {
 		events := v.Ready[i].Events
 		label := fmt.Sprintf(":%d", events[0].Line())
@@ -264,12 +285,4 @@ func (v *readyView) listStatements(to *actions) {
 	if to.rows == nil {
 		to.add("", paint.Faint, v.T("The calls of each statement appear here."))
 	}
-}
-
-// seenState returns the state of a part's first hop. It is done when raftviz has seen the calls for all of the part.
-func (v *readyView) seenState(part view.ReadyPart) state {
-	if len(v.Ready) == 0 || v.leftOut(part, routes[part][0].stage) {
-		return toCome
-	}
-	return done
 }

@@ -104,7 +104,7 @@ func withoutCode(f *frame.Frame, w, h int) *grid.Grid {
 	return frametest.Panes(f, w, h, map[frame.Pane]func(*frame.Frame, grid.Canvas){
 		frame.StagesPane: DrawLoop, frame.FieldsPane: Draw,
 		frame.SourcePane: func(f *frame.Frame, c grid.Canvas) {
-			v := newReadyView(f)
+			v := codeView{newReadyView(f)}
 			paint.Write(c, 0, 0, c.W(), v.otherCode(c.W())...)
 			_, text := Explain(f, f.Cursors[frame.StagesPane])
 			paint.WriteWrapped(c, 0, 1, paint.Text, text)

@@ -16,14 +16,14 @@ import (
 // DrawRecorded draws what another program has done with its Ready. In a low pane, a stepped program has its marked line instead.
 func DrawRecorded(f *frame.Frame, c grid.Canvas) {
 	if f.Program != nil && c.H() <= 2 {
-		newReadyView(f).steppedCode().drawPresentLine(c)
+		codeView{newReadyView(f)}.steppedCode().drawPresentLine(c)
 		return
 	}
 	body := paint.Heading(c, paint.CellOf(paint.Title, f.T("what the program did")))
 	list := actions{width: body.W(), labelWidth: len("+100.123ms ")}
 	if f.Program != nil {
 		list.labelWidth = len(":1000 ")
-		newReadyView(f).listStatements(&list)
+		codeView{newReadyView(f)}.listStatements(&list)
 	} else if rd := f.ShownReady(); rd != nil {
 		listRecorded(f, rd, &list)
 	}

@@ -14,7 +14,7 @@ import (
 
 // smallNode is the program as one node runs it at the shown step.
 type smallNode struct {
-	*readyView
+	codeView
 	*nodecode.Sites
 	// stage is the chosen stage, NoStage while the node waits for a Ready.
 	stage view.Stage
@@ -32,8 +32,8 @@ type call struct {
 	state state
 }
 
-func (v *readyView) smallNode() *smallNode {
-	p := &smallNode{readyView: v, Sites: nodecode.Find(), stage: v.chosen()}
+func (v codeView) smallNode() *smallNode {
+	p := &smallNode{codeView: v, Sites: nodecode.Find(), stage: v.chosen()}
 	if isChosenByUser := p.stage != v.current() || v.openedLine() != 0; !isChosenByUser {
 		p.call = p.callOf(v.askingStep())
 	}
@@ -46,7 +46,7 @@ func (v *readyView) smallNode() *smallNode {
 
 // askingStep returns the shown step. If that has only started a node that a change adds, it returns the step of the change
 // for the node that has proposed it.
-func (v *readyView) askingStep() *view.Step {
+func (v codeView) askingStep() *view.Step {
 	shown := v.Step(v.At)
 	at := v.At
 	for at > v.Oldest && v.Step(at).Kind == view.KindStart {

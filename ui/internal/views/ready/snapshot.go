@@ -10,7 +10,7 @@ import (
 // node does with snapshots of its own.
 
 // ownSnapshot returns the note for the empty field in at most width columns, "" for none.
-func (v *readyView) ownSnapshot(width int) string {
+func (v fieldMaker) ownSnapshot(width int) string {
 	if v.node.Unknown != 0 || !v.node.Up {
 		return ""
 	}
@@ -29,7 +29,7 @@ func (v *readyView) ownSnapshot(width int) string {
 }
 
 // sentSnapshot is ownSnapshot for a MsgSnap.
-func (v *readyView) sentSnapshot(m *view.Message, width int) string {
+func (v fieldMaker) sentSnapshot(m *view.Message, width int) string {
 	text, short := v.F("the MsgSnap for %v has a snapshot at %d", m.To, m.Snapshot.Index), "MsgSnap → "+v.Node(m.To)
 	if saved := v.node.Disk.Snapshot; 0 < saved && saved < m.Snapshot.Index {
 		return grid.Fit(width, v.F("%s, newer than the saved one at %d", text, saved), v.F("%s, made anew", text), text, short)
@@ -62,7 +62,7 @@ func (v *readyView) takenSnapshot() *view.Event {
 }
 
 // isInSnapshot reports whether a restart would find the CommittedEntries in a snapshot file.
-func (v *readyView) isInSnapshot() bool {
+func (v tracker) isInSnapshot() bool {
 	es := v.rd.CommittedEntries
 	return len(es) > 0 && v.node.Remains(false).Snapshot >= es[len(es)-1].Index
 }

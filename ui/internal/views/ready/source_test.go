@@ -28,7 +28,7 @@ func pane(f *frame.Frame, w, h int) string {
 }
 
 func wholeListing(f *frame.Frame) listing {
-	return newReadyView(f).listing(listing{width: 100, height: 100})
+	return codeView{newReadyView(f)}.listing(listing{width: 100, height: 100})
 }
 
 // presentLine returns the mark and the text of the present line, "" for none.
@@ -137,8 +137,10 @@ func TestTheKeyOpensTheFunctionThatTheLineCalls(t *testing.T) {
 func TestTheCodeScrollsUntilTheNextStep(t *testing.T) {
 	lines := script(led, "put x 1", takeReady)
 	f := frameOf(t, 1, lines...)
-	pane(f, 60, 6)
-	f.Cursors[frame.SourcePane] = f.Ends[frame.SourcePane][0]
+	for range 2 { // a low pane has all lines once one is selected
+		pane(f, 60, 6)
+		f.Cursors[frame.SourcePane] = f.Ends[frame.SourcePane][0]
+	}
 	matches(t, pane(f, 60, 6), `▸.*for ctx`)
 	later := frameOf(t, 1, script(lines, "stage 1 2")...)
 	later.Cursors, later.Tops = f.Cursors, f.Tops
@@ -321,7 +323,7 @@ func TestALowPaneKeepsASkippedLineThatBreaksARule(t *testing.T) {
 		f := frameOf(t, 1, script(led, "violate "+r.String(), "put x 1", takeReady)...)
 		faults := nodecode.Find().FaultsOf(r)
 		isFaulty := func(row codeRow) bool { return len(faults) > 0 && row.number == int(faults[0].Line) }
-		low := newReadyView(f).listing(listing{width: 44, height: 9})
+		low := codeView{newReadyView(f)}.listing(listing{width: 44, height: 9})
 		if slices.ContainsFunc(wholeListing(f).rows, isFaulty) && !slices.ContainsFunc(low.rows, isFaulty) {
 			t.Errorf("a low pane lacks the line that breaks %v", r)
 		}

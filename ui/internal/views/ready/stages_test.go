@@ -26,7 +26,7 @@ func TestSkippedStagesHaveAReason(t *testing.T) {
 		"exactly enough":      {script([]string{"cluster seed=5 snapshot=5"}, script(committing[1:], takeReady)...), view.TriggerSnapshot, "a snapshot needs 6 applied entries (now 5)"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			v := newReadyView(frameOf(t, 1, test.lines...))
+			v := explainerOf(frameOf(t, 1, test.lines...))
 			if v.state(test.stage) != skipped {
 				t.Fatalf("%v is not skipped; the plan is %v", test.stage, v.rd.Plan)
 			}
@@ -44,11 +44,10 @@ func TestSkippedStagesHaveAReason(t *testing.T) {
 // TestTheStageThatRanLastIsShown has a Ready with more stages than fit in a row.
 func TestTheStageThatRanLastIsShown(t *testing.T) {
 	lines := append(frametest.SendingSnapshot(), "deliver MsgSnap", "stage 3")
-	v := newReadyView(frameOf(t, 3, lines...))
 	g := grid.New(80, 1)
-	v.line(g.Canvas())
+	DrawLoop(frameOf(t, 3, lines...), g.Canvas())
 	got := g.Render(grid.Plain())
-	if want := "   ✓ save-snapshot  ▶ save-wal  · apply-snapshot  · append-storage  · send  …"; !strings.HasPrefix(got, want) {
+	if want := "   ✓ save-snapshot  ▶ save-wal  · apply-snapshot  · append-storage  · send  +1"; !strings.HasPrefix(got, want) {
 		t.Errorf("the row is %q, want %q", got, want)
 	}
 }
@@ -65,7 +64,7 @@ func TestStagesHaveTheirStates(t *testing.T) {
 		"failed":   {script(committing, "fail-disk 1 at save-wal", "stage 1"), map[view.Stage]state{view.SaveWAL: failed, view.AppendStorage: lost}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			v := newReadyView(frameOf(t, 1, test.lines...))
+			v := explainerOf(frameOf(t, 1, test.lines...))
 			for s, want := range test.want {
 				if got := v.state(s); got != want {
 					t.Errorf("%v is in state %d, want %d", s, got, want)
@@ -94,7 +93,7 @@ func TestEveryStageIsExplained(t *testing.T) {
 				lines = script(lines, "stage "+id.String())
 				f = frameOf(t, id, lines...)
 			}
-			v := newReadyView(f)
+			v := explainerOf(f)
 			if v.current() != s {
 				t.Fatalf("the next stage is %v, want %v", v.current(), s)
 			}

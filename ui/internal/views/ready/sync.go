@@ -15,7 +15,7 @@ import (
 // with the last one that it has saved itself: see disk.Files.Save.
 
 // doesSaveWAL is the part of does for the stage save-wal.
-func (v *readyView) doesSaveWAL() string {
+func (v explainer) doesSaveWAL() string {
 	rd, wal, hs := v.rd, v.node.Disk, v.rd.Hard
 	if v.breaksIn(view.SaveWAL, rule.ForgetHardState) {
 		hs = raftpb.HardState{}
@@ -48,14 +48,14 @@ func (v *readyView) doesSaveWAL() string {
 }
 
 // syncsChange reports whether a live node of this process fsyncs the Ready's HardState for a change of the members.
-func (v *readyView) syncsChange() bool {
+func (v explainer) syncsChange() bool {
 	savesCommit := !raft.IsEmptyHardState(v.rd.Hard) && !v.breaksIn(view.SaveWAL, rule.ForgetHardState)
 	canSync := v.Live && !v.node.Remote && !v.breaksIn(view.SaveWAL, rule.NoFsync)
 	return savesCommit && canSync && v.commitsChange()
 }
 
 // responsesWait reports whether the Ready has a MsgStorageAppend with responses, which is always fsynced.
-func (v *readyView) responsesWait() bool { return slices.Contains(v.rd.Plan, view.SendResponses) }
+func (v explainer) responsesWait() bool { return slices.Contains(v.rd.Plan, view.SendResponses) }
 
 // flushes reports whether WAL.Save writes its buffer to the file and fsyncs, if the segment is not full.
 func flushes(wal *view.Disk, hs raftpb.HardState, entries []raftpb.Entry) bool {
@@ -67,7 +67,7 @@ func flushes(wal *view.Disk, hs raftpb.HardState, entries []raftpb.Entry) bool {
 }
 
 // whySynced explains the value of MustSync, or why the WAL has fsynced without it.
-func (v *readyView) whySynced() string {
+func (v explainer) whySynced() string {
 	wal := v.before()
 	if saved := v.ran[view.SaveWAL]; v.inLanes() && saved != nil {
 		wal = v.nodeBefore(saved).Disk
@@ -90,13 +90,13 @@ func (v *readyView) whySynced() string {
 }
 
 // walSynced reports whether the stage save-wal has run and fsynced.
-func (v *readyView) walSynced() bool {
+func (v explainer) walSynced() bool {
 	e := eventOf(v.ran[view.SaveWAL], view.SavedWAL)
 	return e != nil && e.Synced
 }
 
 // syncReason returns why MustSync is true or false: see raft.MustSync in raft's node.go.
-func (v *readyView) syncReason() string {
+func (v explainer) syncReason() string {
 	hs := v.rd.Hard
 	switch {
 	case len(v.rd.Entries) > 0:
@@ -121,7 +121,7 @@ func (v *readyView) syncReason() string {
 
 // voteBefore returns the term and the vote with which raft has compared those of the Ready. The node had them when it took
 // the last Ready for which it has called Advance, or at its start. Only in a correct loop, they are those on its disk.
-func (v *readyView) voteBefore() (term uint64, vote view.NodeID) {
+func (v explainer) voteBefore() (term uint64, vote view.NodeID) {
 	if v.taken != nil && v.taken.Kind != view.RecordedProgram {
 		advanced := v.rd.Async // raft then compares with the last Ready
 		for i := v.Ready[0].Step - 1; i >= max(v.Oldest, v.At-frame.LookBack); i-- {

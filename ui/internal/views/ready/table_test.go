@@ -19,11 +19,11 @@ func TestTheFieldsUseTheRoomOfTheScreen(t *testing.T) {
 		w, h   int
 		want   string
 	}{
-		"the reason for an fsync": {snapshot, 50, 60, `false +but the lab fsyncs after\s+a\s+snapshot`},
-		"the way of a snapshot":   {snapshot, 50, 60, `Snapshot .*▶ file\s+.*n7\b`},
-		"the way of entries":      {commits, 50, 60, `CommittedEntries 2/5.*·▶ kv`},
+		"the reason for an fsync": {snapshot, 54, 60, `false +but the lab fsyncs after a snapshot`},
+		"the way of a snapshot":   {snapshot, 50, 60, `Snapshot .*▶ file.*\n.*n7\b`},
+		"the way of entries":      {commits, 50, 60, `CommittedEntries ▶ kv *\n +2/5 x=1, 2/6 y=2`},
 		"the last row":            {commits, 120, 40, `ReadStates +–`},
-		"one row for each field":  {commits, 120, 40, `\n +HardState {8}term.*\n +Entries.*\n +Messages.*\n +CommittedEntries 2/5.*\n +Snapshot`},
+		"one row for each field":  {commits, 120, 40, `\n +save +HardState {8}term.*\n +save +Entries.*\n +send +Messages.*\n +apply +CommittedEntries 2/5.*\n +save\+apply Snapshot`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := frametest.Of(t, frame.ReadyPage, tt.script...)

@@ -4,12 +4,16 @@ package ready
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"raftviz/cluster/explain/notation"
 	"raftviz/cluster/rule"
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/notate"
+	"raftviz/ui/paint"
 	"raftviz/ui/screen/keyaction"
 )
 
@@ -24,14 +28,12 @@ type readyView struct {
 	node, taken *view.Node
 	// ran has the step that ran each stage, nil if the stage did not run or its step is not
 	// known.
-	ran [view.ReportApplied + 1]*view.Step
-	// pane is the pane in which the stages are drawn.
-	pane     frame.Pane
+	ran      [view.ReportApplied + 1]*view.Step
 	notation notation.Writer
 }
 
 func newReadyView(f *frame.Frame) *readyView {
-	v := &readyView{Frame: f, rd: f.ShownReady(), node: f.ReadyOwner(), pane: frame.StagesPane, notation: notate.Of(f)}
+	v := &readyView{Frame: f, rd: f.ShownReady(), node: f.ReadyOwner(), notation: notate.Of(f)}
 	if v.showsWaiting() || v.wouldMislead() {
 		v.rd = nil
 	}
@@ -188,4 +190,109 @@ func (v *readyView) loop() view.Loop {
 		return n.Loop
 	}
 	return view.Loop{}
+}
+
+// isUnfinished reports whether the node went down while it processed the Ready.
+func (v *readyView) isUnfinished() bool {
+	line, _ := v.interruption()
+	return line != 0 || v.stoppedAt() != view.NoStage
+}
+
+// panicsAtReady reports whether a Ready waits, and raft panics when the node takes it.
+func (v *readyView) panicsAtReady() bool {
+	return v.node.ReadyWaiting && v.node.Waiting != nil && v.node.Waiting.Panics
+}
+
+// stall says for how long the node is stalled. It accepts no key for a stage or a tick then.
+func (v *readyView) stall() *say.Text { return v.View().Obstacle(v.node.ID, v.node.ID).Text() }
+
+// endsWithoutReady reports whether the box explains a step that has led to no Ready.
+func (v *readyView) endsWithoutReady() bool {
+	return v.rd == nil && !v.wouldMislead() && v.Causes.At(v.At).EndsWithoutReady(v.ReadyNode())
+}
+
+// before returns what was on the disk when the node took the Ready. If that is not known,
+// it returns the Ready's own HardState.
+func (v *readyView) before() *view.Disk {
+	if v.taken != nil && v.taken.Kind != view.RecordedProgram {
+		return hardBefore(v.taken)
+	}
+	if v.taken != nil && v.taken.Ready == v.rd { // the disk of another program is unknown
+		n := v.Step(max(v.Ready[0].Step-1, v.Oldest)).View.Node(v.taken.ID)
+		return &view.Disk{Term: n.Term, Vote: n.Vote, Commit: n.Commit}
+	}
+	hs := v.rd.Hard
+	return &view.Disk{Term: hs.Term, Vote: view.NodeID(hs.Vote), Commit: hs.Commit}
+}
+
+// ShowsWaiting reports whether the box has a Ready that its node has not taken yet.
+func ShowsWaiting(f *frame.Frame) bool { return newReadyView(f).showsWaiting() }
+
+// showsWaiting reports whether the panes show the Ready that waits instead of the last one, which would look like it.
+// The view "ready" still shows the last Ready in two cases: the shown step has ended it, or the content of the next Ready
+// is unknown.
+func (v *readyView) showsWaiting() bool {
+	if v.node == nil || !v.node.ReadyWaiting || v.InProgress() {
+		return false
+	}
+	switch v.Page {
+	case frame.DiskPage:
+		return false
+	case frame.ReadyPage:
+		justEnded := len(v.Ready) > 0 && v.Ready[len(v.Ready)-1].Step == v.At
+		return v.node.Waiting != nil && !justEnded
+	}
+	return true
+}
+
+// messageList returns the types and receivers of messages for a sentence: "MsgApp → n1 n3".
+func (v *readyView) messageList(groups []view.MessageGroup) string {
+	parts := say.Each(groups, func(g view.MessageGroup) string { return g.Types() + " → " + v.NodeList(g.To, " ") })
+	return strings.Join(parts, ", ")
+}
+
+// look says how a stage in a certain state is drawn.
+type look struct {
+	glyph string
+	// word is for the states in which a stage does not run to its end.
+	word say.Word
+	// mark is the style of the glyph, and name that of the stage's name.
+	mark, name grid.Style
+}
+
+var looks = [...]look{
+	skipped:  {"–", "skipped", paint.Faint, paint.Faint},
+	done:     {"✓", "", paint.Good, paint.Text},
+	next:     {"▶", "", paint.AccentStrong, paint.AccentStrong},
+	toCome:   {"·", "", paint.Dim, paint.Dim},
+	lost:     {"✗", "did not run", paint.Bad, paint.Dim},
+	needless: {"–", "did not run", paint.Dim, paint.Dim},
+	failed:   {"✗", "failed", paint.Bad, paint.Bad},
+	blocked:  {glyph: "╌", mark: paint.Warn}, // as the track of a client that waits
+	breached: {glyph: "!", mark: paint.Warn},
+}
+
+// stageItem returns a stage as an item that can be selected until the next step.
+func (v *readyView) stageItem(s view.Stage) frame.Item {
+	return frame.Item{Kind: frame.Stage, Node: v.ReadyNode(), Step: v.At, Number: uint64(s)}
+}
+
+// hasStage reports whether a stage belongs to the shown Ready. The lanes and a start have no skipped stages.
+func (v *readyView) hasStage(s view.Stage) bool {
+	if v.rd == nil {
+		return false
+	}
+	canSkip := !v.inLanes() && !v.rd.IsStart() && !s.InStart()
+	return canSkip || slices.Contains(v.plan(), s)
+}
+
+// withMissing returns the stages of a loop, and then those that it lacks.
+func withMissing(loop view.Loop) []view.Stage {
+	all := loop.Stages()
+	for _, s := range view.Stages() {
+		if !slices.Contains(all, s) {
+			all = append(all, s)
+		}
+	}
+	return all
 }

@@ -15,10 +15,10 @@ import (
 // This file has the code of a walk through the lines that a program has run.
 
 // walkListing returns the function of the walk's line. The lines that have run in this call have their changes beside them.
-func (v *readyView) walkListing(l listing) listing {
+func (v codeView) walkListing(l listing) listing {
 	now, ran := v.Walk.Line(), v.Walk.Done()
 	part := v.Program.FunctionAt(now.File, now.Line)
-	l.file, l.isCentered = fileName(now.File), true
+	l.file = fileName(now.File)
 	l.title = walkTitle(v.Node(v.Walk.Node), v.Walk.Stack(), l.width-grid.Width(l.file)-paint.Width(walkpane.Position(v.Frame)))
 	for number := part.First; number <= part.Last; number++ {
 		r := codeRow{number: number, text: v.Program.Text(part.File, number)}
@@ -46,7 +46,7 @@ func walkTitle(node string, stack []*linelog.Site, width int) string {
 }
 
 // changesIn returns what a statement of the loop has changed in its step, also through other goroutines. s can be nil.
-func (v *readyView) changesIn(s *view.Step) []paint.Piece {
+func (v codeView) changesIn(s *view.Step) []paint.Piece {
 	if s == nil || v.Lines == nil {
 		return nil
 	}

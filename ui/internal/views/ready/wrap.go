@@ -15,16 +15,14 @@ const (
 	minRowsForComments, minColumnsForComments = 11, 48
 )
 
-// addWrapped adds a line of a program in as many rows as it needs. Its remark and its values follow the code, if possible in
-// the same row.
+// addWrapped adds a line of a program in as many rows as its code needs. Its remark and its values follow the code in the last
+// row, and take no further one, so that no line moves when a statement has run.
 func (l *listing) addWrapped(r codeRow, values []paint.Piece) {
 	code := strings.TrimLeft(r.text, "\t")
 	tabs := r.text[:len(r.text)-len(code)]
 	more := codeRow{text: tabs + "\t\t", isPresent: r.isPresent}
 	room, moreRoom := l.width-(codeRow{text: tabs}).width(l.shift), l.width-more.width(l.shift)
-	if r.remark != "" {
-		values = slices.Concat([]paint.Piece{paint.Label(r.remark + " ")}, values)
-	}
+	values = withRemark(r.remark, values)
 	fits := values == nil && grid.Width(code) <= room
 	hasRoom := l.height >= minWrappedRows && moreRoom >= minWrappedColumns
 	if strings.HasPrefix(code, "//") {
@@ -34,24 +32,30 @@ func (l *listing) addWrapped(r codeRow, values []paint.Piece) {
 		l.rows = append(l.rows, r)
 		return
 	}
-	if grid.Width(code)+len(valueGap)+paint.Width(values) > room {
-		code = withoutFieldNames(code)
-	}
 	rows := walkpane.Wrap(highlight(nil, strings.ReplaceAll(code, "\t", " ")), room, moreRoom)
 	if len(rows) > 1 {
 		room = moreRoom
 	}
 	last := len(rows) - 1
-	if joined := slices.Concat(rows[last], text(valueGap), values); values != nil && paint.Width(joined) <= room {
-		rows[last] = joined
-	} else if values != nil {
-		rows = append(rows, walkpane.Wrap(values, moreRoom, moreRoom)...)
+	if hasRoomForCut := paint.Width(rows[last])+len(valueGap) < room; values != nil && hasRoomForCut {
+		rows[last] = slices.Concat(rows[last], text(valueGap), values)
 	}
 	r.remark = ""
 	for _, pieces := range rows {
 		r.pieces = pieces
 		l.rows, r = append(l.rows, r), more
 	}
+}
+
+// withRemark returns the values of a line behind its remark, nil if it has neither.
+func withRemark(remark string, values []paint.Piece) []paint.Piece {
+	switch {
+	case remark == "":
+		return values
+	case values == nil:
+		return paint.CellOf(paint.Dim, remark)
+	}
+	return slices.Concat(paint.CellOf(paint.Dim, remark+valueGap), values)
 }
 
 // valueGap stands between a line and its values.

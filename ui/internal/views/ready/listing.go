@@ -1,0 +1,187 @@
+package ready
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/paint"
+)
+
+// listing is the content of the pane.
+type listing struct {
+	// width and height are the room for the code, in cells.
+	width, height int
+	// y is the row of the screen in which that room begins.
+	y           int
+	file, title string
+	// isModel is set for the code of the small node, which the lab only shows.
+	isModel bool
+	// notes stand above the rows. They do not change with a step. Only rows scroll.
+	notes []string
+	rows  []codeRow
+	// The foot has what comes and goes with a step, so that the rows stay in their places. footRows is its height, and
+	// footTitle its heading while it is empty.
+	footRows  int
+	footTitle string
+	// below has lines of other functions, and difference says what the code would do differently. values has what the last
+	// statement of a program has done. All stand in the foot.
+	below      []codeRow
+	difference string
+	values     []paint.Piece
+	// keptRows is the number of rows that a long difference must leave.
+	keptRows int
+	// top is the first visible row of a long listing. keepsTop is set if the foot has a present line that stands above it.
+	top      int
+	keepsTop bool
+	// shift is the number of columns of indentation that no row gets.
+	shift int
+	// A lesson points at markedRows rows from firstMarked on.
+	firstMarked, markedRows int
+}
+
+// alignLeft removes the indentation that all rows have, and as much more as the longest row needs.
+func (l *listing) alignLeft() {
+	l.shift = indentation(l.rows[0].text)
+	for _, r := range l.rows {
+		l.shift = max(l.shift, indentation(r.text)+len(withoutFieldNames(strings.TrimLeft(r.text, "\t")))-l.width)
+	}
+}
+
+// rowsAbove returns the most rows that the notes take.
+func (l *listing) rowsAbove() (rows int) {
+	for _, note := range l.notes {
+		rows += len(grid.Wrap(note, l.width))
+	}
+	return rows
+}
+
+// rowsBelow returns the height of the lines of other functions, with their heading.
+func (l *listing) rowsBelow() int {
+	if len(l.below) == 0 {
+		return 0
+	}
+	return 1 + len(l.below)
+}
+
+// find returns the index of the first row for which a condition holds, -1 for none.
+func (l *listing) find(holds func(codeRow) bool) int { return slices.IndexFunc(l.rows, holds) }
+
+func isPresent(r codeRow) bool { return r.isPresent }
+
+// firstRow returns the first visible row in a window of that height. The rows stay in their places while the present line is
+// among them, and then turn by most of a page.
+func (l *listing) firstRow(height int) int {
+	present := l.find(isPresent)
+	if present < 0 {
+		present = l.find(func(r codeRow) bool { return r.hasMark && r.state == next })
+	}
+	top, page := l.top, max(height*2/3, 1)
+	for present >= 0 && present < top && !l.keepsTop {
+		top -= page
+	}
+	for present >= top+max(height-1, 1) && top+height < len(l.rows) {
+		top += page
+	}
+	if l.markedRows > 0 {
+		top = min(max(top, l.firstMarked+l.markedRows-height), l.firstMarked)
+	}
+	return top
+}
+
+// leastRows is the number of rows of code that the notes and the foot leave.
+const leastRows = 4
+
+// drawAround draws the notes and the foot, and returns the part between them. The code begins in column x.
+func (l *listing) drawAround(c grid.Canvas, x int) (rest grid.Canvas) {
+	top := 0
+	for _, note := range l.notes {
+		lines := grid.Wrap(note, c.W()-markColumn-1)
+		if top+len(lines)+min(leastRows, len(l.rows)) > c.H() {
+			break
+		}
+		for _, line := range lines {
+			c.Text(markColumn, top, paint.Dim, line)
+			top++
+		}
+	}
+	difference := grid.Wrap(l.difference, c.W()-markColumn-1)
+	if l.difference == "" || len(difference)+l.keptRows > c.H()-top {
+		difference = nil
+	}
+	foot := min(l.footRows, max(c.H()-top-min(leastRows, len(l.rows)), 0))
+	if difference != nil || slices.ContainsFunc(l.below, isPresent) { // without the difference, the marks would say something false
+		foot = max(foot, len(difference)+min(len(slices.DeleteFunc(slices.Clone(l.below), func(r codeRow) bool { return !r.isPresent })), 1))
+	}
+	height := max(min(len(l.rows), c.H()-top-foot), 0)
+	l.drawFoot(c.Sub(grid.Rect{Y: top + height, W: c.W(), H: c.H() - top - height}), x, difference)
+	return c.Sub(grid.Rect{Y: top, W: c.W(), H: height})
+}
+
+// headedFoot is the least height of a foot that has a heading while it is empty.
+const headedFoot = 3
+
+// drawFoot draws the lines of other functions, and then the lines of the difference. The present line comes first if not all
+// have room, and the others are counted.
+func (l *listing) drawFoot(c grid.Canvas, x int, difference []string) {
+	below, room := l.below, c.H()-len(difference)
+	isWanted := len(below) > 0 || l.footTitle != "" && l.footRows >= headedFoot
+	if isWanted && room > len(below) {
+		c, room = paint.Heading(c, paint.CellOf(paint.Dim, cmp.Or(nameFunctions(below, x > markColumn), l.footTitle))), room-1
+	}
+	if len(below) > room {
+		first := max(slices.IndexFunc(below, isPresent)-room+1, 0)
+		below = below[min(first, len(below)):][:max(room, 0)]
+	}
+	for y, r := range below {
+		r.draw(c.Row(y), x, 0)
+	}
+	if hidden := len(l.below) - len(below); hidden > 0 && len(below) > 0 {
+		c.Right(c.W()-1, len(below)-1, paint.Dim, fmt.Sprint(" +", hidden))
+	}
+	for y, line := range difference {
+		c.Text(markColumn, len(below)+y, paint.Dim, line)
+	}
+	paint.Paragraph(c, markColumn+2, 0, c.W()-1, c.H(), l.values...)
+}
+
+// nameFunctions returns the names of the functions that have some rows.
+func nameFunctions(rows []codeRow, withFiles bool) string {
+	var names []string
+	for _, r := range rows {
+		name := r.line.Function().Name
+		if withFiles {
+			name += " (" + r.line.File() + ")"
+		}
+		names = append(names, name)
+	}
+	return strings.Join(slices.Compact(names), ", ")
+}
+
+// draw draws the listing below the title of its pane. decorate adds to a row what depends on the user's selection.
+func (l *listing) draw(f *frame.Frame, c grid.Canvas, x int, decorate func(row grid.Canvas, r codeRow)) {
+	c = l.drawAround(c, x)
+	item := func(r codeRow) frame.Item {
+		if r.number == 0 {
+			return frame.Item{}
+		}
+		return frame.Item{Kind: frame.Code, Step: f.At, Name: cmp.Or(r.file, l.file), Number: uint64(r.number)}
+	}
+	cursor := f.Cursors[frame.SourcePane]
+	f.List(c, frame.List{
+		Pane: frame.SourcePane, Len: len(l.rows), Item: func(i int) frame.Item { return item(l.rows[i]) },
+		Chosen: l.find(func(r codeRow) bool { return cursor.Kind == frame.Code && item(r) == cursor }),
+		Near:   l.firstRow(c.H()) + c.H()/3, // a list has a third of its rows above this one
+		Draw: func(row grid.Canvas, i int) {
+			r := l.rows[i]
+			if r.showsStage {
+				row.Right(row.W()-f.Margin(), 0, paint.Dim, r.stage.String())
+			}
+			r.draw(row, x, l.shift)
+			decorate(row, r)
+		},
+	})
+}
