@@ -103,7 +103,7 @@ func (s *Screen) lessonBoxHeight(p plan, rows int) int {
 	return clamp((p.picture.H-least)/rows, flatBoxHeight, voteBoxHeight)
 }
 
-// placeLessonTable has the table above a Ready with all its fields. The row of the faults moves neither of them.
+// placeLessonTable has the table above a Ready with all its fields.
 func (l *Layout) placeLessonTable(s *Screen, body grid.Rect) {
 	const fewRows, manyRows = 4, 11
 	stages := stagesRow
@@ -111,7 +111,7 @@ func (l *Layout) placeLessonTable(s *Screen, body grid.Rect) {
 		stages = laneRows
 	}
 	body, l.Status = s.cutStatus(body, 1)
-	rows := body.H + l.Faults.H - stagesRow
+	rows := body.H - stagesRow
 	body, l.Panes[SourcePane] = below(body, stages)
 	if table := clamp(rows-fieldRows, min(rows-leastFields, fewRows), manyRows); table >= minTable {
 		l.Panes[EventsPane], body = above(body, table)
@@ -142,6 +142,8 @@ func (s *Screen) rowsOfPicture() int {
 		return minRingHeight + partRows + stagesRow
 	case showsRing && s.NeedsReady:
 		return minRingHeight + usualParts
+	case showsRing && s.hasFrames():
+		return usualRingHeight - forFrames
 	case showsRing:
 		return usualRingHeight
 	case s.Page == ReadyPage && detail.HasLoop():
@@ -186,10 +188,6 @@ func computeSlide(s Screen) Layout {
 	l := compute(s)
 	if l.TooSmall {
 		return l
-	}
-	if s.Slide.HasCaptionAsText {
-		l.Lesson, l.Status = above(l.Lesson, 1)
-		l.Status = l.Status.Intersect(grid.Rect{X: s.pictureTitle(), W: s.W - 2*s.pictureTitle(), H: s.H})
 	}
 	for _, r := range append(l.parts(), &l.Header, &l.Alert, &l.Playing, &l.Tabs, &l.Lesson, &l.Status, &l.Faults, &l.Foot, &l.Panes[TimelinePane]) {
 		r.X += (whole.W - s.W) / 2

@@ -89,15 +89,13 @@ func TestFramesAreClosedAndNothingCoversANode(t *testing.T) {
 }
 
 func TestAStepMovesNoPanel(t *testing.T) {
-	// These views give the rows that their lists do not need to the Ready.
-	growing := []frame.Page{frame.LogsPage, frame.ProgressPage, frame.KeyValuePage}
 	var first []frame.Panel
 	visitRandomSteps(t, func(f *frame.Frame, w, h int, isFirst bool) {
 		l := scene.Layout(f, w, h)
 		if isFirst {
 			first = l.Panels()
 		}
-		if now := l.Panels(); !slices.Equal(now, first) && !slices.Contains(growing, f.Page) {
+		if now := l.Panels(); !slices.Equal(now, first) {
 			t.Fatalf("the panels of the view %v move from %v to %v:\n%s", f.Page, first, now, drawInto(f, w, h).Render(grid.Plain()))
 		}
 	})

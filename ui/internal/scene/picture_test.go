@@ -233,8 +233,8 @@ func TestACrashLeavesWhatWasAppliedInTheLog(t *testing.T) {
 func TestHiddenKeysAndOperationsHaveAMark(t *testing.T) {
 	for keys, pattern := range map[string]string{
 		"abc":        "(?s)Stores ─.*Operations ─",
-		"abcdefghij": "(?s)Stores ↑ more ─.*Operations ↑ more ─",
-		"jihgfedcba": "Stores ↓ more ─",
+		"abcdefghij": "(?s)Stores ↑ \\d+ more ─.*Operations ↑ \\d+ more ─",
+		"jihgfedcba": "Stores ↓ \\d+ more ─",
 	} {
 		var lines []string
 		for _, key := range keys {

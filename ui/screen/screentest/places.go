@@ -77,6 +77,7 @@ func arrange(f *frame.Frame, w, h int) *arrangement {
 	}
 	for _, panel := range l.Panels() {
 		a.fixed = append(a.fixed, fmt.Sprintf("a frame at %v", panel.Rect))
+		unlight(drawn.Canvas().Sub(grid.Rect{X: panel.X + len("+-- "), Y: panel.Y, W: panel.W, H: 1}))
 	}
 	a.fixed = append(a.fixed, fmt.Sprintf("the caption at %v", l.Status), fmt.Sprintf("the text at %v", l.Lesson))
 	for y := range h {
@@ -88,6 +89,18 @@ func arrange(f *frame.Frame, w, h int) *arrangement {
 		}
 	}
 	return a
+}
+
+// unlight gives the title at the beginning of a row its usual style. The frame with the focus has another one.
+func unlight(row grid.Canvas) {
+	width := 0
+	for sign := range row.Cells {
+		if grid.IsLine(sign) {
+			break
+		}
+		width++
+	}
+	row.Sub(grid.Rect{W: width, H: 1}).Restyle(paint.Replacing(paint.AccentStrong, paint.Title))
 }
 
 // nameOfFixedItem names an item that has a row or a column of its own. It returns "" for the items of lists.

@@ -40,7 +40,7 @@ const textColumn = 3
 // newTable returns the columns of the list: step, tick, node and event. A recording has the time instead of the first two,
 // and in a wide pane also the place in a file.
 func newTable(f *frame.Frame, width int) *paint.Table {
-	step := paint.Column{Title: f.T("step"), Width: max(len(strconv.Itoa(f.Newest)), 4), Right: true}
+	step := paint.Column{Title: f.T("step"), Width: max(len(strconv.Itoa(f.Newest)), 5), Right: true}
 	tick := paint.Column{Title: f.T("tick"), Width: max(len(strconv.Itoa(f.Step(f.Newest).Tick)), 4), Right: true, Hidden: !hasTicks(f, width)}
 	if f.Recorded() {
 		step = paint.Column{Width: len("16:37:19.740")}

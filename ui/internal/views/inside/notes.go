@@ -82,13 +82,18 @@ func wayName(c *examplestate.Call) string {
 	return c.Callee()
 }
 
-// leastTitled is the least number of rows for notes that have a title.
-const leastTitled = 3
+// The least numbers of rows for notes that have a title, and for notes that also list earlier steps.
+const leastTitled, leastWithEarlier = 3, 9
 
-// drawNotes describes the selected item and the calls of the step. It lists the earlier calls in the rows that are left.
+// drawNotes describes the selected item and the calls of the step. The last third of a high canvas lists the earlier calls.
 func (p *pane) drawNotes(c grid.Canvas) {
 	if p.chosen != "" {
 		c = p.drawChosen(c)
+	}
+	if c.H() >= leastWithEarlier {
+		var earlier grid.Canvas
+		c, earlier = top(c, c.H()*2/3)
+		p.drawEarlier(subtitle(earlier, p.f.T("in earlier steps")))
 	}
 	if c.H() >= leastTitled {
 		c = subtitle(c, p.f.T("in this step"))
@@ -96,9 +101,7 @@ func (p *pane) drawNotes(c grid.Canvas) {
 	if remark := p.Remark(); remark != "" {
 		c = drawEntry(c, 2, "", paint.In(paint.Bad, remark))
 	}
-	if c = p.drawCalls(c); c.H() > 1 {
-		p.drawEarlier(subtitle(spaced(c, 2*leastTitled), p.f.T("in earlier steps")))
-	}
+	p.drawCalls(c)
 }
 
 // drawEntry draws a name, and a text from column x on. It returns the rows below them.
@@ -141,17 +144,15 @@ func (p *pane) drawChosen(c grid.Canvas) grid.Canvas {
 	return spaced(drawEntry(c, 2, "", paint.Label(id.Sentence(p.f.Language))), leastTitled)
 }
 
-// drawCalls lists the calls of the step with what they do, and returns the rows that are left. It leaves out the first calls
+// drawCalls lists the calls of the step with what they do. It leaves out the first calls
 // if there is not enough room. If the node does nothing, it says who does.
-func (p *pane) drawCalls(c grid.Canvas) grid.Canvas {
-	switch {
-	case c.H() == 0:
-		return c
-	case len(p.Calls) > 0:
-	case p.Step.Node != p.ID && Acts(p.Step):
-		return drawEntry(c, 2, "", paint.Label(p.f.F("%v does nothing in this step. %v acts.", p.ID, p.Step.Node)))
-	default:
-		return drawEntry(c, 2, "", paint.Label(p.f.F("%v does nothing in this step.", p.ID)))
+func (p *pane) drawCalls(c grid.Canvas) {
+	if c.H() == 0 {
+		return
+	}
+	if len(p.Calls) == 0 {
+		drawEntry(c, 2, "", paint.Label(p.describeIdle()))
+		return
 	}
 	column := 0
 	for _, call := range p.Calls {
@@ -178,7 +179,13 @@ func (p *pane) drawCalls(c grid.Canvas) grid.Canvas {
 		_, c = top(c, below)
 		c = drawEntry(c, column, "", paint.Label(p.f.T(string(call.Does))))
 	}
-	return c
+}
+
+func (p *pane) describeIdle() string {
+	if p.Step.Node != p.ID && Acts(p.Step) {
+		return p.f.F("%v does nothing in this step. %v acts.", p.ID, p.Step.Node)
+	}
+	return p.f.F("%v does nothing in this step.", p.ID)
 }
 
 // leastText is the least width of a text beside the name of a call.
@@ -197,7 +204,7 @@ const maxEarlier = 200
 // drawEarlier lists the earlier steps of the node with their calls, the newest one first.
 func (p *pane) drawEarlier(c grid.Canvas) {
 	var calls []examplestate.Call
-	numberEnd := 2 + len(strconv.Itoa(p.f.At))
+	numberEnd := 2 + max(len(strconv.Itoa(p.f.At)), len("999"))
 	for at, y := p.f.At-1, 0; at >= max(p.f.Oldest, p.f.At-maxEarlier) && y < c.H(); at-- {
 		if calls = examplestate.AppendCallsAt(calls[:0], p.f, at, p.ID); len(calls) > 0 {
 			c.Right(numberEnd, y, paint.Faint, strconv.Itoa(at))

@@ -156,9 +156,9 @@ func (p *pane) drawOutlineTitle(row grid.Canvas, o raftexample.Outline) {
 	x, isMarked := 0, o.Until != "" && !p.Is2020() // the heading names that version
 	inServeChannels := o.Function == raftexample.EventLoop || o.Function == raftexample.Proposals
 	if inServeChannels && (!isMarked || row.W() > usualPicture) {
-		x = row.Text(x, 0, paint.Title, "serveChannels: ")
+		x = row.Text(x, 0, paint.Strong, "serveChannels: ")
 	}
-	x = row.Text(x, 0, paint.Title, raftexample.Translated(p.f.Language, raftexample.Short(o.Function)))
+	x = row.Text(x, 0, paint.Strong, raftexample.Translated(p.f.Language, raftexample.Short(o.Function)))
 	p.hit(left(row, x), o.Function)
 	if isMarked {
 		row.Text(row.Text(x, 0, paint.Warn, " etcd ≤ "), 0, paint.Warn, o.Until)

@@ -3,8 +3,6 @@
 package logs
 
 import (
-	"strconv"
-
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/view"
@@ -20,12 +18,13 @@ const (
 	noteRows       = 2  // the least rows of the note below the logs
 	minNoteHeight  = 16 // the least height of a pane with a note, and with the key in its last row
 	maxColumnWidth = 48 // in a wider column the marks would be far from the entry
-	minPairsWidth  = 24 // a narrower column can have the words of its marks in the gutter
 	minWordsWidth  = 20 // the least width of a column that has the content and the word of a mark
 	// An entry has its content beside it if there is room for "learner n4". Otherwise all logs share a column for the
 	// content, and their own columns are only as wide as their headings need.
 	minContent, sharedContent = len("learner n4"), len("2/18 y=2, 3/18 remove n10")
 	bareColumnWidth           = len("n1 * term 2  ")
+	// The columns have room for these indexes and positions, so they move only when a log gets longer.
+	usualIndex, usualTile = len("99"), len("[9/99]")
 )
 
 // sheet is the table of the logs.
@@ -155,13 +154,7 @@ func newSheet(f *frame.Frame, width int) *sheet {
 	}
 	s.first = max(s.first, 2) - 1 // a row for the last compacted entry
 	s.folds = s.fold(nodes)
-	s.gutter = 3 + max(s.widestIndex(), 3)
-	if width > frame.FullWidth {
-		s.gutter++ // a blank between the mark of the selected row and a long index
-	}
-	if (width-s.gutter)/len(nodes) < minPairsWidth {
-		s.gutter = max(s.gutter, len("applied ")+s.f.Margin())
-	}
+	s.gutter = max(3+s.widestIndex(), len("applied ")+f.Margin())
 	s.divide(width-s.gutter, len(nodes), term)
 	s.columns = make([]column, len(nodes))
 	for i, n := range nodes {
@@ -176,19 +169,13 @@ func newSheet(f *frame.Frame, width int) *sheet {
 
 // divide sets the widths of the columns and the tiles, for so many logs in a width. term is the highest one.
 func (s *sheet) divide(width, logs int, term uint64) {
-	const steadyIndex = 99 // the columns of a short log do not change when it gets its tenth entry
 	s.width = min(width/logs, maxColumnWidth)
-	widest := len(notate.Position(term, max(s.last, steadyIndex))) + len("[]")
 	s.tileWidth = len(notate.Position(term, s.last)) + len("[]")
-	if s.hasIndexes = s.tileWidth < s.width; !s.hasIndexes {
+	if s.hasIndexes = max(s.tileWidth, usualTile) < s.width; !s.hasIndexes {
 		s.tileWidth = paint.TileFor(term).Width()
 	}
-	content := minContent
-	if len(s.folds) > 0 {
-		content = len(strconv.FormatUint(s.last, 10) + " no-ops")
-	}
-	if s.sharesContent = s.width < widest+content+len("   "); s.sharesContent {
-		leastWidth := max(s.tileWidth+len("x "), len("n1 * t2 "))
+	if s.sharesContent = s.width < usualTile+minContent+len("   "); s.sharesContent {
+		leastWidth := len("[10/100]x ")
 		s.width = min(s.width, max(min((width-sharedContent-1)/logs, bareColumnWidth), leastWidth))
 	}
 }

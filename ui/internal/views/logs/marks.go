@@ -1,7 +1,6 @@
 package logs
 
 import (
-	"slices"
 	"strconv"
 
 	"raftviz/cluster/say"
@@ -161,7 +160,7 @@ func (s *sheet) headingMarks(height int) (rows [][]int, labelled bool) {
 	fit := func(of ...int) bool {
 		width := -1
 		for _, m := range of {
-			width += grid.Width(s.f.Say(markOf[m].word)) + len(strconv.FormatUint(s.last+1, 10)) + 2
+			width += grid.Width(s.f.Say(markOf[m].word)) + max(len(strconv.FormatUint(s.last+1, 10)), usualIndex) + 2
 		}
 		return width <= s.width-2
 	}
@@ -171,7 +170,6 @@ func (s *sheet) headingMarks(height int) (rows [][]int, labelled bool) {
 		}
 		return [][]int{{commit}, {match}, {next}}, true
 	}
-	hasSnapshot := func(col column) bool { return col.marks[snapshot] > 0 }
 	switch pairs, tall := fit(commit, applied) && fit(match, next), height >= minNoteHeight; {
 	case pairs && fit(commit, applied, disk):
 		return [][]int{{commit, applied, disk}, {match, next}}, false
@@ -181,10 +179,8 @@ func (s *sheet) headingMarks(height int) (rows [][]int, labelled bool) {
 		return [][]int{{commit, applied}, {disk}, {match, next}}, false
 	case pairs:
 		return [][]int{{commit, applied}, {match, next}}, false
-	case tall && slices.ContainsFunc(s.columns, hasSnapshot):
-		return [][]int{{snapshot}, {commit}, {applied}, {disk}, {match}, {next}}, true
 	case tall:
-		return [][]int{{commit}, {applied}, {disk}, {match}, {next}}, true
+		return [][]int{{snapshot}, {commit}, {applied}, {disk}, {match}, {next}}, true
 	}
 	return [][]int{{commit}, {match}}, true
 }

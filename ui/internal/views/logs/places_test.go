@@ -2,6 +2,7 @@ package logs
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -100,7 +101,7 @@ func TestLastEntriesAreShownUntilOneIsSelected(t *testing.T) {
 	f := frametest.Of(t, frame.LogsPage, "cluster nodes=3 snapshot=100", "settle", "campaign 1", "settle")
 	lengthenLogs(f, 1000, 3)
 	shown := func() string { return frametest.Panes(f, 80, 24, panes).Render(grid.Plain()) }
-	if got := shown(); !strings.Contains(got, "993…1000 of 1000") {
+	if got := shown(); !strings.Contains(got, "994…1000 of 1000") {
 		t.Errorf("the last entries are not shown:\n%s", got)
 	}
 	f.Cursors[frame.LogsPane] = frame.Item{Kind: frame.Entry, Node: 1, Number: 500}
@@ -119,10 +120,11 @@ func TestLastEntriesAreShownUntilOneIsSelected(t *testing.T) {
 // TestEachCellCanBeClicked clicks on every column of the row that has the entries at index 7.
 func TestEachCellCanBeClicked(t *testing.T) {
 	f := frametest.Of(t, frame.LogsPage, frametest.Divided()...)
-	frametest.Panes(f, 80, 24, panes)
+	rows := strings.Split(frametest.Panes(f, 80, 24, panes).Render(grid.Plain()), "\n")
 	found := map[frame.Item]bool{}
+	y := slices.IndexFunc(rows, func(row string) bool { return strings.HasPrefix(strings.TrimSpace(row), "7 ") })
 	for x := range 80 {
-		if s := f.HitAt(x, 11); s != nil {
+		if s := f.HitAt(x, y); s != nil {
 			found[s.Item] = true
 		}
 	}

@@ -15,7 +15,7 @@ import (
 // laneMemory is the least number of steps for which lanesAt looks back.
 const laneMemory = 128
 
-// maxPerLane is the most messages in flight for each lane. With more, the arrows would show too small a part of them.
+// maxPerLane is the most messages in flight that compete for each lane. It limits the time for a frame.
 const maxPerLane = 3
 
 // lane has the message of a row, or the zero Trip.
@@ -74,11 +74,11 @@ func startOfExchange(f *frame.Frame) int {
 	return first
 }
 
-// readExchange returns the messages in flight, the last ones that the exchange has ended, and the cause of the shown Ready.
-func readExchange(f *frame.Frame, maxEnded int) (all laneSet) {
+// readExchange returns some messages in flight, the last ones that the exchange has ended, and the cause of the shown Ready.
+func readExchange(f *frame.Frame, flying []view.InFlight, maxEnded int) (all laneSet) {
 	ended := endedSince(f, startOfExchange(f))
 	ended = ended[max(len(ended)-maxEnded, 0):]
-	for _, m := range f.View().Messages {
+	for _, m := range flying {
 		all = append(all, lane{Trip: traffic.Trip{InFlight: m, Fate: traffic.Flying}})
 	}
 	if cause := traffic.Cause(f); cause.Exists() {
@@ -142,12 +142,11 @@ func (l lane) claim(f *frame.Frame) int {
 }
 
 // lanesAt returns the arrow in each of so many lanes. An arrow stays after its end until a new message needs a lane, and
-// those below it then move up. hidden is the number of messages in flight without a lane. ok is false if too many are in flight.
-func lanesAt(f *frame.Frame, count int) (lanes laneSet, hidden int, ok bool) {
-	if len(f.View().Messages) > maxPerLane*count {
-		return nil, 0, false
-	}
-	all := readExchange(f, count+view.MaxNodes) // one step can lose a message to each node
+// those below it then move up. hidden is the number of messages in flight without a lane.
+func lanesAt(f *frame.Frame, count int) (lanes laneSet, hidden int) {
+	flying := f.View().Messages
+	hidden = max(len(flying)-maxPerLane*count, 0)
+	all := readExchange(f, flying[:len(flying)-hidden], count+view.MaxNodes) // one step can lose a message to each node
 	slices.SortFunc(all, func(a, b lane) int {
 		if a.isSpare(f) && b.isSpare(f) {
 			return cmp.Or(b.Ended-a.Ended, compareSending(b, a))
@@ -162,5 +161,5 @@ func lanesAt(f *frame.Frame, count int) (lanes laneSet, hidden int, ok bool) {
 			hidden++
 		}
 	}
-	return lanes, hidden, true
+	return lanes, hidden
 }

@@ -40,10 +40,7 @@ func TestTimeRunsDownwardsAndNoMessageInFlightVanishes(t *testing.T) {
 
 // checkLanes compares the lanes with the steps whose events have sent the messages. It returns "" if they agree.
 func checkLanes(f *frame.Frame, rows int, sentIn map[int]int) string {
-	lanes, flying, ok := lanesAt(f, rows)
-	if !ok {
-		return ""
-	}
+	lanes, flying := lanesAt(f, rows)
 	if hasCut := f.At%2 == 0; hasCut && lanes.countSpare(f) > 0 {
 		lanes.freeBottom(f, 1)
 		lanes = lanes[:rows-1]

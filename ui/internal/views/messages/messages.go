@@ -79,15 +79,9 @@ func selected(f *frame.Frame) *view.Message {
 
 // tableFor returns the columns for the messages in flight. There must be one.
 func tableFor(f *frame.Frame, width int) *paint.Table {
-	v, kind := f.View(), len("MsgHeartbeatResp")
-	if width < frame.FullWidth-2 { // beside a lesson, the columns still keep their places
-		kind = 0
-		for _, m := range v.Messages {
-			kind = max(kind, len(m.Type.String()))
-		}
-	}
+	last, kind := f.View().Messages[len(f.View().Messages)-1], len("MsgHeartbeatResp")
 	return paint.NewTable(width,
-		paint.Column{Width: len(fmt.Sprint("#", v.Messages[len(v.Messages)-1].ID))}, paint.Column{Width: 2*f.NodeWidth() + len(">")}, paint.Column{Width: kind},
+		paint.Column{Width: max(len(fmt.Sprint("#", last.ID)), len("#999"))}, paint.Column{Width: 2*f.NodeWidth() + len(">")}, paint.Column{Width: kind},
 		paint.Column{}, paint.Column{Width: 1, Right: true, Optional: true}, paint.Column{Width: 1, Right: true})
 }
 

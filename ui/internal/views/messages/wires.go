@@ -36,11 +36,11 @@ type post struct {
 }
 
 // drawWires draws the messages as arrows. It draws nothing and returns false if the list must be shown instead: without
-// the boxes of the nodes, with far more messages than lanes, or if the user or a lesson may point at a message that has no lane.
+// the boxes of the nodes, or if the user or a lesson may point at a message that has no lane.
 func drawWires(f *frame.Frame, c grid.Canvas) bool {
 	posts, hang := postsFor(f, c)
 	w, top := newWires(f, posts), 1 // the first row is for the client
-	if len(posts) == 0 || slices.ContainsFunc(f.View().Messages, func(m view.InFlight) bool { return !w.joins(m.Message) }) {
+	if len(posts) == 0 {
 		return false
 	}
 	if c.H() < minWires {
@@ -49,9 +49,8 @@ func drawWires(f *frame.Frame, c grid.Canvas) bool {
 	if !hang {
 		top++
 	}
-	lanes, hidden, ok := lanesAt(f, c.H()-top)
-	needsAll := f.Focus == frame.MessagesPane || f.MarksKind(frame.Message)
-	if !ok || hidden > 0 && needsAll {
+	lanes, hidden := w.fillLanes(c.H() - top)
+	if hidden > 0 && needsAll(f) {
 		return false
 	}
 	w.drawPosts(c, c.H())
@@ -69,16 +68,34 @@ func drawWires(f *frame.Frame, c grid.Canvas) bool {
 	return true
 }
 
-// drawBare draws an arrow in each row of a pane that has no room for the client. It draws nothing and returns false if a
-// message would have no lane, because nothing could say so.
+// needsAll reports whether the user or a lesson may point at any message.
+func needsAll(f *frame.Frame) bool {
+	return f.Focus == frame.MessagesPane || f.MarksKind(frame.Message)
+}
+
+// fillLanes is lanesAt. It also counts the messages in flight for which a line is missing.
+func (w wires) fillLanes(count int) (lanes laneSet, hidden int) {
+	lanes, hidden = lanesAt(w.Frame, count)
+	for _, a := range lanes {
+		if a.Exists() && a.Fate == traffic.Flying && !w.joins(a.Message) {
+			hidden++
+		}
+	}
+	return lanes, hidden
+}
+
+// drawBare is drawWires for a pane that has no room for the client.
 func (w wires) drawBare(c grid.Canvas) bool {
-	lanes, hidden, ok := lanesAt(w.Frame, c.H())
-	if !ok || hidden > 0 {
+	lanes, hidden := w.fillLanes(c.H())
+	if hidden > 0 && needsAll(w.Frame) {
 		return false
 	}
 	w.drawPosts(c, c.H())
 	w.drawCuts(c, lanes)
 	w.drawLanes(c, lanes)
+	if hidden > 0 {
+		c.Right(c.W()-1, c.H()-1, paint.Dim, " "+w.F("%d more", hidden))
+	}
 	return true
 }
 

@@ -29,25 +29,6 @@ func DrawConfig(f *frame.Frame, c grid.Canvas) {
 		title = title[:1]
 	}
 	paint.Heading(c, title, hidden...)
-	if logRows := 1 + len(f.Nodes()); c.H() <= lowConfig && len(rows)+logRows <= body.H() && f.Lesson == nil && !f.Recorded() {
-		drawLogs(f, body.Sub(grid.Rect{Y: body.H() - logRows, W: c.W(), H: logRows}))
-	}
-}
-
-// lowConfig is the height of the pane on a screen that has no room for the pane of the logs.
-const lowConfig = 6
-
-// drawLogs draws the end of each node's log in one row.
-func drawLogs(f *frame.Frame, c grid.Canvas) {
-	nodes, x := f.Nodes(), 3+f.NodeWidth()+2
-	body := paint.Heading(c, paint.CellOf(paint.Title, f.T("logs")))
-	strip := paint.NewStrip(f.Language, nodes, f.View().FoldLogs(nodes), c.W()-x-1)
-	for y, n := range nodes {
-		body.Text(3, y, paint.Strong, f.Node(n.ID))
-		if !n.Unknown.Has(view.FactLog) && !n.Unobserved() {
-			strip.Draw(body, x, y, n)
-		}
-	}
 }
 
 // group is a set of nodes for which the pane shows the same text.

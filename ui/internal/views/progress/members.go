@@ -34,9 +34,6 @@ const minWordedTable = 76
 func newTable(f *frame.Frame, lead *view.Node, width int) *table {
 	digits := max(len(strconv.FormatUint(lead.Log.Last()+1, 10)), len("match"))
 	narrow, name := width < minWideTable, f.NodeWidth()+len(" learner")
-	if narrow && !slices.ContainsFunc(lead.Progress, func(p view.Progress) bool { return p.Learner }) {
-		name = max(f.NodeWidth()+2, len("member"))
-	}
 	ofLimit := f.F(" of %v", f.Settings.Inflight) // " of %d" is translated as a total, and this is a limit
 	paused, stateWidth := " ▮▮", len("replicate ||")
 	if width >= minWordedTable {

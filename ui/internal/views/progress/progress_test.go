@@ -98,14 +98,21 @@ func TestEachMemberOfTwoLeadersIsShownOrCounted(t *testing.T) {
 	f := frametest.Of(t, frame.ProgressPage, "cluster nodes=5 seed=2", "settle", "campaign 1", "settle", "put x 1", "put y 2", "settle",
 		"partition 1,2 | 3,4,5", "campaign 4", "settle", "put x 2 via 4", "put y 3 via 4", "settle")
 	for _, size := range append([][2]int{{50, 60}}, frametest.Screens...) {
+		if size[1] == frame.FullHeight { // the pane has the rows for one leader
+			if got := frametest.Panes(f, size[0], size[1], draw).Render(grid.Plain()); !strings.Contains(got, "↓ 4 more rows") {
+				t.Errorf("want the number of the hidden rows:\n%s", got)
+			}
+			f.Zoom = frame.ProgressPane
+		}
 		got := frametest.Panes(f, size[0], size[1], draw).Render(grid.Plain())
+		f.Zoom = frame.NoPane
 		if strings.Count(got, "   n5 ▪") != 2 || !strings.Contains(got, "? guessed") {
 			t.Errorf("want the last member of both leaders, and the whole legend:\n%s", got)
 		}
 	}
 	g := grid.New(50, 14)
 	Draw(f, g.Canvas())
-	if got := g.Render(grid.Plain()); !strings.Contains(got, "more rows") || !strings.Contains(got, "2 per ■") {
+	if got := g.Render(grid.Plain()); !strings.Contains(got, "more rows") || !strings.Contains(got, "2/■") {
 		t.Errorf("want the number of the hidden rows, and the scale of the track:\n%s", got)
 	}
 }

@@ -59,7 +59,7 @@ func (t *track) label(in lang.Language, width int) string {
 		return in.T("log, empty")
 	}
 	if t.perColumn > 1 {
-		return grid.Fit(width, in.F("log %d…%d, %d per ■", t.first, last, t.perColumn), in.F("%d per ■", t.perColumn))
+		return grid.Fit(width, in.F("log %d…%d, %d per ■", t.first, last, t.perColumn), in.F("%d per ■", t.perColumn), fmt.Sprint(t.perColumn, "/■"))
 	}
 	return grid.Fit(width, in.F("log %d…%d", t.first, last), fmt.Sprintf("%d…%d", t.first, last))
 }

@@ -30,7 +30,7 @@ func newGutter(f *frame.Frame, width int) gutter {
 	if f.Recorded() {
 		return recordedGutter(f, width)
 	}
-	g := gutter{step: 3 + max(len(strconv.Itoa(f.Newest)), 3)}
+	g := gutter{step: 2 + max(len(strconv.Itoa(f.Newest)), 4)}
 	g.tick = g.step + 2 + max(len(strconv.Itoa(f.Step(f.Newest).Tick)), 3)
 	g.command = g.tick
 	// The commands of a lesson are too long for the column, and its text has those that matter.

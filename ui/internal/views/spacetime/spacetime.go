@@ -25,7 +25,7 @@ const (
 	panelWidth    = 38  // their width beside the diagram
 	minBandHeight = 24  // the least height of a pane that has them below the diagram instead
 	panelRows     = 4   // the height of the details below a narrow diagram
-	minKeyHeight  = 12  // the least height of a diagram that gives rows to the signs and the faults
+	minKeyHeight  = 12  // the least height of a diagram that gives rows to the signs
 	readableLane  = 15  // the least width of a lane whose arrows have room for a label
 )
 
@@ -35,6 +35,9 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	title := []paint.Piece{paint.In(paint.Title, f.T("space-time"))}
 	c, details, legend := split(c, len(f.Nodes()), f.Cursors[frame.SpaceTimePane])
 	notes, colours := drawBody(f, c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1}), details, legend)
+	if faultrow.HasCut(f.View()) {
+		title = append(title, paint.In(paint.Warn, "  "+faultrow.Network(f, "║")+" "))
+	}
 	if notes != "" {
 		title = append(title, paint.Label(" "+notes))
 	}
@@ -45,15 +48,8 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 func drawBody(f *frame.Frame, body, details, legend grid.Canvas) (notes string, colours []paint.Piece) {
 	lanes := len(f.Nodes())
 	var keyRow grid.Canvas
-	if hasSpareRows := body.H() >= minKeyHeight && f.Lesson == nil; hasSpareRows { // a lesson has its own row of faults
-		if legend.H() == 0 {
-			body, keyRow = cutRows(body, 1)
-		}
-		if faultrow.HasCut(f.View()) {
-			var faults grid.Canvas
-			body, faults = cutRows(body, 1)
-			faults.Within(3, 0, faults.W()-4, paint.Warn, faultrow.Network(f, "║"))
-		}
+	if body.H() >= minKeyHeight && f.Lesson == nil && legend.H() == 0 {
+		body, keyRow = cutRows(body, 1)
 	}
 	rows := body.H() - 1
 	if rows < 1 {
@@ -109,10 +105,7 @@ func split(c grid.Canvas, lanes int, selected frame.Item) (diagram, details, leg
 	isWide := w >= minPanelWidth && w-panelWidth-gutterWidth >= lanes*readableLane
 	switch {
 	case isWide && h >= minBandHeight:
-		rows := h/7 + 1
-		if hasSelection { // a message has more details than a step
-			rows += 2
-		}
+		rows := h/7 + 2
 		diagram, band := cutRows(c, rows)
 		paint.Divider(band, w/2)
 		return diagram, band.Sub(grid.Rect{W: w / 2, H: rows}), band.Sub(grid.Rect{X: w/2 + 1, W: w - w/2 - 1, H: rows})

@@ -20,8 +20,6 @@ type answers struct {
 	*view.Comparison
 	// keyWidth is the width of the column of the keys, and valueWidth the width of each other column.
 	keyWidth, valueWidth int
-	// hasLogColumn is set if the log has decided about some answers.
-	hasLogColumn bool
 }
 
 // drawCompared draws the answers of the last comparison: each request has a row, and each node that was asked a column.
@@ -41,7 +39,7 @@ func drawCompared(f *frame.Frame, c grid.Canvas) {
 		Near:   slices.IndexFunc(t.Rows, func(r view.ComparedRow) bool { return len(r.Wrong) > 0 }),
 		Item:   func(i int) frame.Item { return frame.Item{Kind: frame.Key, Node: f.Selected, Name: t.Rows[i].Name()} },
 	})
-	title = append(title, more(f, top > 0, top+rows.H() < len(t.Rows))...)
+	title = append(title, more(f, top, len(t.Rows)-top-rows.H())...)
 	paint.Heading(c, title, t.summary(c.W()-8-paint.Width(title))...)
 }
 
@@ -54,17 +52,8 @@ func whyNoAnswers(f *frame.Frame, compared *view.Comparison) string {
 }
 
 func newAnswers(f *frame.Frame, c *view.Comparison, width int) *answers {
-	t := &answers{f: f, Comparison: c, keyWidth: 8}
-	for i := range c.Rows {
-		t.keyWidth = max(t.keyWidth, grid.WidthUpTo(c.Rows[i].Name(), width)+2)
-		t.hasLogColumn = t.hasLogColumn || c.Rows[i].Logged != nil
-	}
-	columns := len(c.Nodes)
-	if t.hasLogColumn {
-		columns++
-	}
-	t.keyWidth = min(t.keyWidth, max(width/4, 8))
-	t.valueWidth = min((width-4-t.keyWidth)/columns, maxAnswerColumn)
+	t := &answers{f: f, Comparison: c, keyWidth: max(width/5, 8)}
+	t.valueWidth = min((width-4-t.keyWidth)/(len(c.Nodes)+1), maxAnswerColumn) // the last column has the last put
 	return t
 }
 
@@ -83,9 +72,7 @@ func (t *answers) head(c grid.Canvas) {
 	for i, id := range t.Nodes {
 		t.cell(c, i, paint.Strong, "", t.f.Node(id))
 	}
-	if t.hasLogColumn {
-		t.cell(c, len(t.Nodes), paint.Dim, "", t.f.T("last put"))
-	}
+	t.cell(c, len(t.Nodes), paint.Dim, "", t.f.T("last put"))
 }
 
 func (t *answers) row(c grid.Canvas, i int) {

@@ -43,9 +43,9 @@ func DrawOperations(f *frame.Frame, c grid.Canvas) {
 	}
 	requestWidth := min(max((body.W()+5)/6, 14), 30)
 	table := paint.NewTable(min(body.W(), maxTableWidth),
-		paint.Column{Title: "#", Width: max(len(fmt.Sprint(len(f.Summary.Operations))), 2), Right: true, Hidden: narrow},
+		paint.Column{Title: "#", Width: max(len(fmt.Sprint(len(f.Summary.Operations))), 3), Right: true, Hidden: narrow},
 		paint.Column{Title: f.T("request"), Width: requestWidth}, paint.Column{Title: f.T("on"), Width: f.NodeWidth()},
-		paint.Column{Title: f.T("step"), Width: max(len(fmt.Sprint(f.Newest)), 4), Hidden: narrow}, paint.Column{Title: f.T("outcome")},
+		paint.Column{Title: f.T("step"), Width: max(len(fmt.Sprint(f.Newest)), 5), Hidden: narrow}, paint.Column{Title: f.T("outcome")},
 		paint.Column{Title: f.T("took"), Width: 8, Right: true, Optional: true, Hidden: narrow})
 	table.Head(body)
 	cursor := f.Cursors[frame.OperationsPane]
@@ -68,7 +68,7 @@ func DrawOperations(f *frame.Frame, c grid.Canvas) {
 		list = withReasonsBelow(f, list, ops, table, rows, room)
 	}
 	top := f.List(rows, list)
-	title = append(title, more(f, top > 0, top+rows.H() < list.Len)...)
+	title = append(title, more(f, top, list.Len-top-rows.H())...)
 	var right []paint.Piece
 	if !ownRow {
 		right = verdict(f, c.W()-10-paint.Width(title))

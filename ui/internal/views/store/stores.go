@@ -3,6 +3,7 @@ package store
 
 import (
 	"fmt"
+	"math"
 	"slices"
 
 	"raftviz/cluster/view"
@@ -38,8 +39,8 @@ type stores struct {
 	// diverged is a node with the same applied index as the reference, but with another visible value. It is nil if
 	// there is none. A node that is only behind can have other values.
 	diverged *view.Node
-	// above and below are set if there are keys outside of the visible rows.
-	above, below bool
+	// above and below count the keys outside of the visible rows.
+	above, below int
 }
 
 // Draw draws the stores side by side: each key has a row, and each node a column.
@@ -64,14 +65,23 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	paint.Heading(c, title, s.summary(c.W()-8-paint.Width(title))...)
 }
 
-// more returns the end of a title that says whether there are rows above and below the visible ones.
-func more(f *frame.Frame, above, below bool) (marks []paint.Piece) {
-	if above {
-		marks = append(marks, paint.In(paint.Key, f.Signs.Keys(" ↑")), paint.Label(f.T(" more")))
+// uncounted stands for rows whose number is unknown.
+const uncounted = math.MaxInt
+
+// more returns the end of a title that counts the rows above and below the visible ones.
+func more(f *frame.Frame, above, below int) (marks []paint.Piece) {
+	add := func(arrow string, rows int) {
+		if rows <= 0 {
+			return
+		}
+		count := f.F("%d more", rows)
+		if rows == uncounted {
+			count = f.T("more")
+		}
+		marks = append(marks, paint.In(paint.Key, f.Signs.Keys(arrow)), paint.Label(" "+count))
 	}
-	if below {
-		marks = append(marks, paint.In(paint.Key, f.Signs.Keys(" ↓")), paint.Label(f.T(" more")))
-	}
+	add(" ↑", above)
+	add(" ↓", below)
 	return marks
 }
 
@@ -113,6 +123,7 @@ func (s *stores) head(c grid.Canvas) {
 		}
 		c.Text(x, 0, state.Style, state.Glyph)
 		c.Within(x+s.indent, 0, s.room, name, s.f.Node(n.ID))
+		s.f.HitClickOnly(frame.StoresPane, c, grid.Rect{X: x, W: s.valueWidth - 1, H: headRows}, frame.Item{Kind: frame.Node, Node: n.ID})
 		if !n.Up {
 			words := state.Words(s.f.Language)
 			if !n.Unobserved() && !n.Removed {
@@ -126,7 +137,6 @@ func (s *stores) head(c grid.Canvas) {
 			style = paint.Warn
 		}
 		c.Within(x+s.indent, 1, s.room, style, fmt.Sprint(n.Applied))
-		s.f.HitClickOnly(frame.StoresPane, c, grid.Rect{X: x, W: s.valueWidth - 1, H: headRows}, frame.Item{Kind: frame.Node, Node: n.ID})
 	}
 }
 
@@ -155,8 +165,21 @@ func (s *stores) rows(c grid.Canvas, first string) {
 		f.Hit(frame.StoresPane, c, grid.Rect{}, item(next))
 	}
 	last, _ := s.keys.Last()
-	s.above, s.below = keys[0] != first, keys[len(keys)-1] != last
+	s.countHidden(keys[0], keys[len(keys)-1])
 	f.Ends[frame.StoresPane] = [2]frame.Item{item(first), item(last)}
+}
+
+// countHidden counts the keys before the first visible one, and after the last.
+func (s *stores) countHidden(first, last string) {
+	s.above, s.below = s.keys.Rank(first), s.reference.KV.Len()-s.keys.Rank(last+"\x00")
+	_, hasAbove := s.keys.Before(first)
+	_, hasBelow := s.keys.Behind(last)
+	if hasAbove && s.above == 0 { // only other stores have them
+		s.above = uncounted
+	}
+	if hasBelow && s.below == 0 {
+		s.below = uncounted
+	}
 }
 
 // window returns the visible keys, and the selected key, "" for none. It scrolls only as far as
