@@ -14,6 +14,7 @@ const (
 	wideRingHeight    = 15
 	crowdedRingHeight = 16
 	roomyRingHeight   = 18
+	twoRowsHeight     = 20
 	maxRingHeight     = 22
 	stackedRingHeight = 26 // above the logs and the network
 )
@@ -40,6 +41,14 @@ func (s *Screen) isCrowded() bool {
 	return s.hasRing() && s.Ring.Level != ringlayout.NoRing && s.Nodes > ringlayout.SteadyNodes
 }
 
+// wideRing returns the height of the ring on a large screen. Two rows of boxes need more than a triangle.
+func (s *Screen) wideRing() int {
+	if s.Nodes > ringlayout.Corners {
+		return twoRowsHeight
+	}
+	return wideRingHeight
+}
+
 // withinFrame returns the columns that the borders leave of a picture.
 func (s *Screen) withinFrame(width int) int { return min(width, s.W-2*s.pictureTitle()) }
 
@@ -51,12 +60,12 @@ func (s *Screen) rowsOfBoxes() int {
 // leastRing returns the height below which the row replaces the ring. Above the stages, the ring of a lesson can be lower,
 // so that a long text or a hint removes neither of them.
 func (s *Screen) leastRing() int {
+	ring := s.Ring
+	ring.W, ring.HasFrames = s.W, s.hasFrames()
 	if s.Slide.NeedsStages && s.hasTextAbove() {
-		ring := s.Ring
-		ring.W, ring.HasFrames = s.W, s.hasFrames()
 		return ringlayout.LeastHeight(ring)
 	}
-	return minRingHeight
+	return max(ringlayout.LeastHeight(ring), minRingHeight)
 }
 
 // leastPicture returns the least height of the picture. The row can name all nodes in one line.

@@ -220,7 +220,7 @@ func TestTheRingHasAValueWhileItDecidesTheNextReady(t *testing.T) {
 			s := openCase(t, "cluster seed=1 "+tt.commands)
 			s.Resize(size[0], size[1])
 			s.M.Viewer.SetRing(true)
-			s.M.Viewer.BeginRing(true, false)
+			s.M.Viewer.BeginRing(true)
 			s.Press("alt+3") // of two leaders, the ring has the progress of the selected one
 			hasColumn := func() bool {
 				s.M.Status.Clear()

@@ -41,7 +41,7 @@ func NewHeadless(o Options, width, height int) (Headless, error) {
 	if err := m.applyAppearance(o.Appearance); err != nil {
 		return Headless{}, err
 	}
-	m.Viewer.BeginRing(o.startsWithNumbers(), o.ByTicks)
+	m.Viewer.BeginRing(o.startsWithNumbers())
 	m.start()
 	return Headless{m}, nil
 }

@@ -112,7 +112,7 @@ func (o Options) Open() (*Model, error) {
 	if err := m.applyAppearance(o.Appearance); err != nil {
 		return nil, cmp.Or(err, m.Close())
 	}
-	m.Viewer.BeginRing(o.startsWithNumbers(), o.ByTicks)
+	m.Viewer.BeginRing(o.startsWithNumbers())
 	if beginsAtHome {
 		openHome(m)
 	}

@@ -13,19 +13,27 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/caption/ticksummary"
+	"raftviz/ui/internal/pane/ringlayout"
 )
 
 // This file reads the numbers, the rising timers, "not saved" and the plain words.
 
 var (
-	ringNumberTitle = regexp.MustCompile(`(?:n\d+'s )?progress|(?:n\d+: )?match|next|inflight|RecentActive|first|timer|term|vote|commit|applied|kv`)
-	ringOwner       = regexp.MustCompile(`(n\d+)(?:'s (?:progress|match|next|inflight|RecentActive)| sees|: match)`)
-	ringStar        = regexp.MustCompile(` (n\d+) +★ [▐\[░ ]`)
+	ringNumberTitle = regexp.MustCompile(`\b(?:progress|match|next|timer|vote|commit|applied|kv)\b`)
+	ringOwner       = regexp.MustCompile(`(n\d+)(?:'s progress| [^\n│┃]*  ★ leader)`)
 	ringLastWords   = regexp.MustCompile(`(?:\S+ of )?\S*$`)
+	// ringTitles matches the titles at the end of a row. The quorum and the notes stand before them.
+	ringTitles = regexp.MustCompile(` (?:kv|timer|vote|commit|match)(?:[ ─]+[a-z]+)*[ ─]*$`)
 )
 
-// ringNoTitle matches the rest of a row of titles: the heading, the sign for more nodes, lines, and the indexes of the logs.
-var ringNoTitle = regexp.MustCompile(`^(?:Logs|[\d…↓─-]+)$`)
+// ringNoTitle matches the lines between the titles.
+var ringNoTitle = regexp.MustCompile(`^─+$`)
+
+// onlyTitles returns a row of titles with blanks in place of all that stands before them.
+func onlyTitles(row string) string {
+	titles := ringTitles.FindString(row)
+	return strings.Repeat(" ", grid.Width(row)-grid.Width(titles)) + titles
+}
 
 // titleFaults names each column that hasTrueNumbers does not read. Its numbers could be wrong.
 func (p ringPicture) titleFaults() (all []string) {
@@ -41,15 +49,15 @@ func (p ringPicture) titleFaults() (all []string) {
 }
 
 func findUnreadTitles(row string, isRead *regexp.Regexp) []string {
-	return slices.DeleteFunc(strings.Fields(isRead.ReplaceAllString(row+" ", " ")), ringNoTitle.MatchString)
+	return slices.DeleteFunc(strings.Fields(isRead.ReplaceAllString(onlyTitles(row)+" ", " ")), ringNoTitle.MatchString)
 }
 
 func TestAColumnOfTheRingThatNoJudgeReadsIsFound(t *testing.T) {
 	for row, want := range map[string]string{
-		" Logs  1-7   8   kv    vote commit applied  n2's progress match  next": "",
-		"───  vote commit  n2: match  next active ────":                         "active",
-		" … ↓  1-7   8   kv  last  commit":                                      "last",
-		" Logs  8   commits":                                                    "s",
+		" x=1 ■□ needs 1   kv    vote commit applied  match  next  progress": "",
+		"───  commit ── match  next active ────":                             "active",
+		" add n4 is not committed  kv  last  commit":                         "last",
+		"   kv  commits": "commits",
 	} {
 		if got := strings.Join(findUnreadTitles(row, ringNumberTitle), " "); got != want {
 			t.Errorf("%q has the unread titles %q, want %q", row, got, want)
@@ -62,38 +70,46 @@ func (p ringPicture) hasTrueNumbers(n *view.Node) bool {
 	return p.hasTrueLines(n) && every([]grid.Rect{p.plan.Logs, p.plan.Numbers}, func(table grid.Rect) bool {
 		for y := 1; y < table.H; y++ {
 			if row := p.row(table, y); strings.HasPrefix(row, fmt.Sprint(" ", n.ID, " ")) {
-				return p.hasTrueCells(n, []rune(p.row(table, 0)), []rune(row))
+				return p.hasTrueCells(n, []rune(onlyTitles(p.row(table, 0))), []rune(row))
 			}
 		}
 		return true
 	})
 }
 
-// ringLine matches the values of a field without a column. Two fields can share a row.
-var ringLine = regexp.MustCompile(`(?:^ |  )(?:n\d+(?:'s)? )?(\w+)((?:  n\d[^:]*: \S+(?: \S+)*)+)`)
-
-// hasTrueLines checks the lines of the values that have no column. A title without a judge has no true value.
+// hasTrueLines checks the row with the states of the progress. A follower that it does not name must be replicating, unless the
+// row counts what it leaves out.
 func (p ringPicture) hasTrueLines(n *view.Node) bool {
-	side := p.plan.List
-	for y := p.plan.Logs.Bottom(); y < side.Bottom(); y++ {
-		row := p.row(side, y-side.Y)
-		lines := ringLine.FindAllStringSubmatch(row, -1)
-		if lines == nil || !strings.HasPrefix(row, lines[0][0]) {
-			continue
-		}
-		for _, line := range lines {
-			if slices.Contains([]string{"kv", "pinned", "leaving", "removed"}, line[1]) { // the stores and the tags have other judges
-				break
-			}
-			name := strings.Replace(line[1], "sees", "progress", 1)
-			for _, group := range ringStore.FindAllStringSubmatch(line[2], -1) {
-				if slices.Contains(parseRingNodes(group[1]), n.ID) && !p.isTrueNumber(n, name, group[2]) {
-					return false
-				}
-			}
+	if p.plan.States.Empty() {
+		return true
+	}
+	row := p.row(p.plan.States, 0)
+	for _, group := range ringStates.FindAllStringSubmatch(ringMoreNotes.ReplaceAllString(row, ""), -1) {
+		if slices.Contains(parseRingNodes(group[1]), n.ID) {
+			return p.isTrueNumber(n, "progress", group[2])
 		}
 	}
-	return true
+	state := spellNumber(p.findProgressOwner(), n.ID, "progress")
+	return slices.Contains([]string{"–", "★ leader", "replicate"}, state) || ringMoreNotes.MatchString(row)
+}
+
+var (
+	ringStates    = regexp.MustCompile(`  (` + ringNodes + `): (\S+(?: \S+)*)`)
+	ringMoreNotes = regexp.MustCompile(` \+\d+ *$`)
+)
+
+// findProgressOwner returns the leader that the picture names beside the progress. Without a name, that is the only leader, the
+// selected one at the level with numbers, or the newest.
+func (p ringPicture) findProgressOwner() *view.Node {
+	for y := p.plan.Logs.Y; y < p.plan.List.Y; y++ {
+		if named := ringOwner.FindStringSubmatch(p.row(p.plan.Logs, y-p.plan.Logs.Y)); named != nil {
+			return p.v.Node(parseRingNodes(named[1])[0])
+		}
+	}
+	if selected := p.v.Node(p.f.Selected); selected != nil && leads(selected) && p.f.Level == ringlayout.WithNumbers {
+		return selected
+	}
+	return p.v.Node(p.v.Leader())
 }
 
 // hasTrueCells reads a number up to the end of its title, and a text from the beginning of its title.
@@ -120,21 +136,17 @@ func (p ringPicture) isTrueNumber(n *view.Node, name, cell string) bool {
 	owner := n
 	switch name {
 	case "kv":
-		return hasPairs(n, cell)
+		return hasPairs(n, cell) && (cell != "empty" || n.KV.Len() == 0) && (cell != "down" || !n.Up)
 	case "timer":
 		return p.isTrueCount(n, cell)
-	case "progress", "match", "next", "inflight", "RecentActive":
-		named := ringOwner.FindStringSubmatch(p.panePicture.String())
-		stars := ringStar.FindAllStringSubmatch(p.panePicture.String(), -1) // a node without a box has its star twice
-		if stars = slices.CompactFunc(stars, func(a, b []string) bool { return a[1] == b[1] }); named == nil && len(stars) == 1 {
-			named = stars[0]
-		}
-		if named == nil {
-			return cell == ""
-		}
-		owner = p.v.Node(parseRingNodes(named[1])[0])
+	case "progress", "match", "next":
+		owner = p.findProgressOwner()
 	}
-	old, now, hasChanged := strings.Cut(strings.Replace(cell, "none", "–", 1), "→")
+	cell, remark, _ := strings.Cut(cell, ", ")
+	if remark != "" && !isTrueRemark(owner, n.ID, remark) {
+		return false
+	}
+	old, now, hasChanged := strings.Cut(cell, "→")
 	if !hasChanged {
 		now = cell
 	}
@@ -145,6 +157,23 @@ func (p ringPicture) isTrueNumber(n *view.Node, name, cell string) bool {
 	return now == want || now == "" && n.Removed || name == "progress" && wholeStates.Replace(now) == want
 }
 
+// isTrueRemark checks the words after the state of a member's progress.
+func isTrueRemark(lead *view.Node, member view.NodeID, remark string) bool {
+	pr := progressOf(lead, member)
+	return remark == fmt.Sprint("inflight ", pr.Inflight) || remark == fmt.Sprint("first ", lead.Log.Compacted+1) || remark == "not active" && !pr.RecentActive
+}
+
+var ringVote = regexp.MustCompile(`vote (\S+)`)
+
+// hasTrueVote checks the vote in the lower border of a box. Each closed box with numbers has one.
+func (p ringPicture) hasTrueVote(n *view.Node, box grid.Rect) bool {
+	vote := ringVote.FindStringSubmatch(p.row(box, box.H-1))
+	if vote == nil {
+		return !n.Up || box.H == ringlayout.LowBox || p.f.Level != ringlayout.WithNumbers
+	}
+	return p.isTrueNumber(n, "vote", vote[1])
+}
+
 var wholeStates = strings.NewReplacer("repl.", "replicate", "snap.", "snapshot")
 
 func hasPairs(n *view.Node, text string) bool {
@@ -153,24 +182,27 @@ func hasPairs(n *view.Node, text string) bool {
 
 // spellNumber returns the cell of a column: a value of a node, or what it knows of a member as a leader.
 func spellNumber(n *view.Node, member view.NodeID, name string) string {
+	if n == nil { // nobody leads
+		return "–"
+	}
 	i := slices.IndexFunc(n.Progress, func(p view.Progress) bool { return p.ID == member })
 	switch {
-	case name == "vote" && n.Vote == 0, name == "applied" && n.Down():
+	case name == "vote" && n.Vote == 0:
+		return "none"
+	case name == "applied" && n.Down():
 		return "–"
-	case name == "first":
-		return fmt.Sprint(n.Log.Compacted + 1)
-	case name == "RecentActive" && i >= 0 && member != n.ID:
-		return fmt.Sprint(n.Progress[i].RecentActive)
-	case name == "RecentActive":
+	case name != "progress" && name != "match" && name != "next":
+		return fmt.Sprint(map[string]any{"vote": n.Vote, "commit": n.Commit, "applied": n.Applied}[name])
+	case i < 0:
+		return "–"
+	case member == n.ID && name == "next":
 		return ""
-	case name != "progress" && name != "match" && name != "next" && name != "inflight":
-		return fmt.Sprint(map[string]any{"term": n.Term, "vote": n.Vote, "commit": n.Commit, "applied": n.Applied}[name])
-	case i < 0, member == n.ID && name != "match":
-		return ""
+	case member == n.ID && name == "progress":
+		return "★ leader"
 	case name == "progress" && n.Progress[i].Paused:
 		return n.Progress[i].State.String() + " paused"
 	}
-	return fmt.Sprint(map[string]any{"progress": n.Progress[i].State, "match": n.Progress[i].Match, "next": n.Progress[i].Next, "inflight": n.Progress[i].Inflight}[name])
+	return fmt.Sprint(map[string]any{"progress": n.Progress[i].State, "match": n.Progress[i].Match, "next": n.Progress[i].Next}[name])
 }
 
 // hadValue reports whether a cell had a text before the shown tick or step, or at some step since the node's last Ready but one.
@@ -195,6 +227,9 @@ func (p ringPicture) hadValue(id, member view.NodeID, name, text string) bool {
 	return false
 }
 
+// ringBeat matches a heartbeat timer without its limit.
+var ringBeat = regexp.MustCompile(`beat (\d+)`)
+
 // hasTrueLevelTimer checks the count in a box, or that its meter is filled as far as its time has passed.
 func (p ringPicture) hasTrueLevelTimer(n *view.Node, text string) bool {
 	full := strings.Count(text, "▰")
@@ -204,6 +239,8 @@ func (p ringPicture) hasTrueLevelTimer(n *view.Node, text string) bool {
 		return p.f.Tick != nil && p.hasTimedOut(n, text)
 	case ringTimer.MatchString(text):
 		return n.Up && p.isTrueCount(n, text) && hasTrueTimerWord(n, text)
+	case ringBeat.MatchString(text):
+		return leads(n) && labelShows(text, ringBeat, uint64(n.HeartbeatElapsed))
 	case all == 0:
 		return !isFollowerWithTimer(n)
 	}
@@ -212,7 +249,7 @@ func (p ringPicture) hasTrueLevelTimer(n *view.Node, text string) bool {
 }
 
 var (
-	ringUnsaved     = regexp.MustCompile(`(?:(\d+)(?:-\d+)?|\d+/(\d+)(?:…\S+)?[^▐\[]*[▌\]]|[▐\[](\d+)-\d+ *[▌\]]) not saved`)
+	ringUnsaved     = regexp.MustCompile(` (?:(?:last )?(\d+) )?(?:not saved|unsaved)`)
 	ringUnsavedNote = regexp.MustCompile(`(` + ringNodes + `): index (\d+)\S* not saved`)
 )
 
@@ -221,7 +258,7 @@ func (p ringPicture) hasTrueUnsaved(n *view.Node) bool {
 	_, row := p.logRows(n.ID)
 	var first uint64
 	if found := ringUnsaved.FindStringSubmatch(string(row)); found != nil {
-		first = parseIndex(found[1] + found[2] + found[3])
+		first = n.Log.Last() + 1 - max(parseIndex(found[1]), 1)
 	}
 	for _, note := range ringUnsavedNote.FindAllStringSubmatch(p.panePicture.String(), -1) {
 		if slices.Contains(parseRingNodes(note[1]), n.ID) {
@@ -233,18 +270,6 @@ func (p ringPicture) hasTrueUnsaved(n *view.Node) bool {
 	}
 	isReplaced := n.Overwritten > 0 || n.Disk.Snapshot < n.Log.Compacted
 	return n.Up && (first > n.Disk.Last || isReplaced) && (first == n.Log.First() || first-1 <= n.Disk.Last)
-}
-
-var (
-	ringStoreLine = regexp.MustCompile(` kv(  n\d.*)`)
-	ringStore     = regexp.MustCompile(`  (` + ringNodes + `): (\S+(?: \S+)*)`)
-)
-
-func (p ringPicture) hasTrueStoreLine(n *view.Node) bool {
-	line := ringStoreLine.FindStringSubmatch(p.panePicture.String())
-	return line == nil || every(ringStore.FindAllStringSubmatch(line[1], -1), func(store []string) bool {
-		return !slices.Contains(parseRingNodes(store[1]), n.ID) || hasPairs(n, store[2]) && (store[2] != "empty" || n.KV.Len() == 0)
-	})
 }
 
 var ringGaugeOfContent = regexp.MustCompile(`(n\d+): ([^:■□\n]{1,12}?) ((?:old voters |old )?[■□])`)
@@ -270,35 +295,23 @@ func (p ringPicture) withIndexesOfGauges(text string) string {
 	return text
 }
 
-var ringEnded = regexp.MustCompile(`, (\d+) (arrived|lost)`)
-
-// countFaults checks the title of the list: the rows and "more" add up to its numbers. The rows of a tick stand for several
-// messages each, so there it compares the numbers with the events.
-func (p ringPicture) countFaults(title []string, unlisted int) []string {
-	more, ended := int(parseIndex(title[2])+parseIndex(title[3])), 0
-	for _, found := range ringEnded.FindAllStringSubmatch(title[0], -1) {
-		ended += int(parseIndex(found[1]))
+// countFaults checks the title of the list. It counts the messages in flight without a row, and can add those that have ended.
+// After a tick, the rows and the count have each message of that tick.
+func (p ringPicture) countFaults(more, unlisted int) []string {
+	isTrue := more >= unlisted && more-unlisted <= p.countEndedSince(0)
+	if p.f.Tick != nil && p.f.Tick.Phase == ticksummary.Ended {
+		isTrue = more == unlisted+p.countEndedSince(p.f.Tick.Before.Step)-p.countEndedRows()
 	}
-	isTrue := title[1] == fmt.Sprint(len(p.v.Messages))
-	switch isOfTick := p.f.Tick != nil && p.f.Tick.Phase == ticksummary.Ended; {
-	case ended == 0 && more > unlisted: // the title has no room for the counts of the messages that have ended
-		isTrue = isTrue && !strings.Contains(title[0], strings.Repeat("─", len(", 10 arrived, 10 lost"))) && more-unlisted <= p.countEndedSince(0)
-	case ended == 0:
-		isTrue = isTrue && more == unlisted
-	case isOfTick:
-		isTrue = isTrue && more >= unlisted && ended <= p.countEndedSince(p.f.Tick.Before.Step)
-	default:
-		isTrue = isTrue && more == unlisted+ended-p.countEndedRows()
-	}
-	if !isTrue {
-		return []string{fmt.Sprintf("%d messages are in flight, and %d have no row: %q", len(p.v.Messages), unlisted, title[0])}
+	hasFreeRow := p.plan.List.H > 1 && strings.TrimSpace(p.row(p.plan.List, p.plan.List.H-1)) == ""
+	if !isTrue || more > 0 && hasFreeRow {
+		return []string{fmt.Sprintf("%d messages are in flight, %d have no row, and the title counts %d", len(p.v.Messages), unlisted, more)}
 	}
 	return nil
 }
 
 func (p ringPicture) countEndedRows() (count int) {
 	for y := range p.plan.List.H {
-		if row := ringWave.FindStringSubmatch(p.row(p.plan.List, y)); row != nil && row[5] != "" && row[6] == "" {
+		if row := ringWave.FindStringSubmatch(p.row(p.plan.List, y)); row != nil && row[4] != "" && row[5] == "" {
 			count += len(parseRingNodes(row[1])) * len(parseRingNodes(row[2]))
 		}
 	}
@@ -318,11 +331,11 @@ func (p ringPicture) countEndedSince(first int) (count int) {
 
 // simpleWords has the types of message for which some words may stand. plainWordChecks judges the writes that they name.
 var simpleWords = map[string][]raftpb.MessageType{
-	"vote for me?": {raftpb.MsgVote}, "would you vote for me?": {raftpb.MsgPreVote}, "vote?": {raftpb.MsgVote, raftpb.MsgPreVote},
+	"vote for me?": {raftpb.MsgVote}, "would you vote?": {raftpb.MsgPreVote},
 	"✓ yes": {raftpb.MsgVoteResp, raftpb.MsgPreVoteResp}, "✗ no": {raftpb.MsgVoteResp, raftpb.MsgPreVoteResp},
-	"I lead": {raftpb.MsgHeartbeat}, "update": {raftpb.MsgApp}, "✓ ok": {raftpb.MsgHeartbeatResp, raftpb.MsgAppResp},
-	"✗ something is missing": {raftpb.MsgAppResp}, "✗ missing": {raftpb.MsgAppResp},
-	"take my snapshot": {raftpb.MsgSnap}, "snapshot": {raftpb.MsgSnap},
+	"I lead": {raftpb.MsgHeartbeat}, "log update": {raftpb.MsgApp}, "✓ ok": {raftpb.MsgHeartbeatResp, raftpb.MsgAppResp},
+	"✗ no match":       {raftpb.MsgAppResp},
+	"take my snapshot": {raftpb.MsgSnap},
 }
 
 func (p ringPicture) meansInSimpleWords(m *view.Message, text string) bool {
@@ -332,30 +345,16 @@ func (p ringPicture) meansInSimpleWords(m *view.Message, text string) bool {
 	case isSave:
 		return m.Type == raftpb.MsgApp && len(m.Entries) > 0 &&
 			(content == "" || content == fmt.Sprint(len(m.Entries), " entries") || len(m.Entries) == 1 && describes(content, &m.Entries[0]))
-	case text == fmt.Sprint(len(m.Entries), " entries"): // a short lane has no room for the verb
-		return m.Type == raftpb.MsgApp
+	case m.Type == raftpb.MsgApp && len(m.Entries) == 1: // a change has its own verb
+		return isConfChange(m.Entries[0]) && describes(text, &m.Entries[0])
 	case strings.HasSuffix(text, "final"):
 		e := p.v.Node(m.From).Log.Entry(m.Commit)
 		subject := strings.TrimSuffix(strings.TrimSuffix(text, " final"), " is")
-		return m.Type == raftpb.MsgApp && len(m.Entries) == 0 && e != nil && namesEntry(subject, e)
+		return m.Type == raftpb.MsgApp && len(m.Entries) == 0 && e != nil && (subject == "it" || namesEntry(subject, e))
 	case strings.TrimPrefix(text, "do you have ") == fmt.Sprint(m.LogTerm, "/", m.Index, "?"):
 		return m.Type == raftpb.MsgApp && len(m.Entries) == 0
 	case m.Type == raftpb.MsgProp:
-		return strings.HasPrefix(text, "please write") || describes(strings.Fields(text)[0], &m.Entries[0])
+		return strings.HasPrefix(text, "please write")
 	}
 	return slices.Contains(simpleWords[text], m.Type) && strings.HasPrefix(text, "✗") == m.Reject
-}
-
-// mayOmitClients reports whether the list has no free row, and no open request gets an answer in the rest of the run.
-func (p ringPicture) mayOmitClients() bool {
-	isFull := strings.TrimSpace(p.row(p.plan.List, p.plan.List.H-1)) != ""
-	for step := p.at + 1; step < p.lab.Len(); step++ {
-		for _, e := range p.step(step).Events {
-			r := e.Request()
-			if r != nil && e.Kind == view.Acknowledged && slices.ContainsFunc(p.v.Requests, func(open *view.Request) bool { return open.ID == r.ID && !open.NoWait }) {
-				return false
-			}
-		}
-	}
-	return isFull
 }

@@ -12,6 +12,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/view"
+	"raftviz/ui/internal/pane/ringlayout"
 )
 
 // This file reads the logs beside the ring, and the columns beside them.
@@ -48,31 +49,27 @@ func (p ringPicture) logRows(id view.NodeID) (titles, own []rune) {
 }
 
 var (
-	ringIndex = regexp.MustCompile(`\b(\d+)(?:-(\d+))?`)
-	ringCell  = regexp.MustCompile(`([▐\[])(?:(\d+)-(\d+)|(\d+/(\d+)(?:…\d+/(\d+))?) ?([^▌\]]*?)) *[▌\]]`)
+	// ringCell matches an entry or a fold: its first edge, its first term and index, its last term and index, and its content.
+	ringCell = regexp.MustCompile(`([▐\[])(?:(?:(\d+)/(\d+))?(…))?(\d+)/(\d+) ?([^▌\]]*?) *[▌\]]`)
 	// ringConflict is what follows the last cell of a log with a conflict.
-	ringConflict = regexp.MustCompile(`[▌\]░](?:✗| ?conflict(?: from (\d+))?)`)
+	ringConflict = regexp.MustCompile(`[▌\]░][ ·]*(?:✗|conflict(?: from (\d+))?)`)
 )
 
-// hasTrueEntries checks that the titles have each index once, that a node has each of its entries in one cell, and that
-// each cell stands below its title.
+// hasTrueEntries checks that a node has each of its entries in one cell, and that the entries with one index share a column.
+// A node without a row must be counted.
 func (p ringPicture) hasTrueEntries(n *view.Node) bool {
-	titles, row := p.logRows(n.ID)
-	cells := findInRow(ringCell, row)
-	if row == nil || n.Removed && !n.Up {
-		return row != nil && cells == nil
+	_, row := p.logRows(n.ID)
+	if row == nil {
+		return p.has(" more log")
 	}
-	indexes, last := findInRow(ringIndex, titles), uint64(0)
-	for _, title := range indexes {
-		if spanOf(title.groups[1], title.groups[2]).First != last+1 {
-			return false
-		}
-		last = spanOf(title.groups[1], title.groups[2]).Last
+	cells := findInRow(ringCell, row)
+	if n.Removed && !n.Up {
+		return cells == nil
 	}
 	next := n.Log.First()
 	for _, cell := range cells {
-		span := spanOf(cell.groups[2]+cell.groups[5], cell.groups[3]+cell.groups[6])
-		if span.First != next || !standsBelowTitle(cell, span, indexes) || !p.isTrueCell(n, span, cell.groups) {
+		span := view.Span{First: next, Last: parseIndex(cell.groups[6])}
+		if !p.isTrueCell(n, span, cell.groups) || !p.isAligned(cell) {
 			return false
 		}
 		next = span.Last + 1
@@ -80,43 +77,29 @@ func (p ringPicture) hasTrueEntries(n *view.Node) bool {
 	return next == max(n.Log.Last()+1, n.Log.First()) && p.hasTrueConflict(n, string(row))
 }
 
-func standsBelowTitle(cell rowMatch, span view.Span, titles []rowMatch) bool {
-	return slices.ContainsFunc(titles, func(title rowMatch) bool {
-		isFold := title.groups[2] != "" // it can have two cells, or a short one
-		isAbove := title.x >= cell.x-1 && title.x < cell.x+cell.width
-		return (isFold || isAbove) && spanOf(title.groups[1], title.groups[2]).Has(span.Last)
+// isAligned reports whether an entry with its content has the same column as those with its index in the other logs.
+func (p ringPicture) isAligned(cell rowMatch) bool {
+	return cell.groups[7] == "" || every(p.v.Nodes, func(n *view.Node) bool {
+		_, row := p.logRows(n.ID)
+		return every(findInRow(ringCell, row), func(other rowMatch) bool {
+			return other.groups[6] != cell.groups[6] || other.groups[7] == "" || other.x == cell.x
+		})
 	})
 }
 
-// isTrueCell checks the fill of a cell, and its text. groups are those of ringCell.
+// isTrueCell checks the fill of a cell, its positions and its content. groups are those of ringCell.
 func (p ringPicture) isTrueCell(n *view.Node, span view.Span, groups []string) bool {
-	isFilled, isFold := groups[1] == "▐", groups[2] != ""
-	if isFilled != (span.Last <= n.Commit) || isFilled != (span.First <= n.Commit) {
+	isFilled, isFold := groups[1] == "▐", groups[4] != ""
+	if isFilled != (span.Last <= n.Commit) || isFilled != (span.First <= n.Commit) || isFold != (span.First < span.Last) {
 		return false
 	}
-	return isFold || p.isTrueEntry(n, span, groups[4], groups[7])
+	hasTrueFirst := groups[3] == "" || parseIndex(groups[3]) == span.First && parseIndex(groups[2]) == n.Log.Term(span.First)
+	last := n.Log.Entry(span.Last)
+	return hasTrueFirst && last != nil && last.Term == parseIndex(groups[5]) && p.hasContent(last, groups[7])
 }
 
 func spanOf(first, last string) view.Span {
 	return view.Span{First: parseIndex(first), Last: parseIndex(cmp.Or(last, first))}
-}
-
-func (p ringPicture) isTrueEntry(n *view.Node, span view.Span, position, content string) bool {
-	for index := span.First; index <= span.Last; index++ {
-		e := n.Log.Entry(index)
-		if e == nil || position != formatSpan(e.Term, span) {
-			return false
-		}
-		if isRun := span.Len() > 1; isRun && len(e.Data) > 0 || !p.hasContent(e, content) {
-			return false
-		}
-	}
-	return true
-}
-
-// formatSpan returns "2/5" or "2/5…2/9".
-func formatSpan(term uint64, span view.Span) string {
-	return strings.Join(slices.Compact([]string{fmt.Sprint(term, "/", span.First), fmt.Sprint(term, "/", span.Last)}), "…")
 }
 
 func (p ringPicture) hasContent(e *raftpb.Entry, text string) bool {
@@ -145,7 +128,8 @@ func (p ringPicture) hasTrueCommitLine(n *view.Node) bool {
 	if line == nil {
 		hasUnsavedCommit := slices.ContainsFunc(p.v.Nodes, func(n *view.Node) bool { return n.Saved() < n.Commit })
 		isInFills := !slices.ContainsFunc(p.v.Nodes, func(o *view.Node) bool { return !n.Removed && o.Commit > n.Commit })
-		return isInFills || p.plan.Commit.Empty() || n.Commit == 0 || n.Removed || hasUnsavedCommit
+		isInNumbers := p.f.Level == ringlayout.WithNumbers && len(p.v.Leaders()) < 2
+		return isInFills || isInNumbers || p.countsNotes() || n.Commit == 0 || n.Removed || hasUnsavedCommit
 	}
 	index := parseIndex(line[1])
 	isReached := false

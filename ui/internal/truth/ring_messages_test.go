@@ -17,8 +17,8 @@ import (
 // This file reads the messages and the clients of the ring.
 
 var (
-	ringCount = regexp.MustCompile(`^.. (?:Network · )?(\d+) in flight.*?(?: (?:(\d+) more)?(?:, )?(?:(\d+) (?:routine|heartbeats and repeats|heartbeat or repeat))? ──)?$`)
-	ringWave  = regexp.MustCompile(`^.(` + ringNodes + `) → (` + ringNodes + `) +(?:Msg)?(\w+…?) ?(.*?) ?(?:· (arrived|lost|dropped|in (\d+) ticks?)(?: in tick \d+)?)? *$`)
+	ringCount = regexp.MustCompile(` (\d+) more ──$`)
+	ringWave  = regexp.MustCompile(`^.(` + ringNodes + `) → (` + ringNodes + `) +(\S.*?) ?(?:· (arrived|lost|dropped|in (\d+) ticks?)(?: in tick \d+)?)? *$`)
 )
 
 // listFaults checks that each message in flight is listed once or is counted, and that each other row has messages that
@@ -38,45 +38,28 @@ func (p ringPicture) listFaults() (all []string) {
 			}
 		}
 	}
-	title := ringCount.FindStringSubmatch(p.row(p.plan.List, 0))
-	if title == nil && len(p.v.Messages) == 0 { // an empty list has no title
-		return all
+	more := 0
+	if title := ringCount.FindStringSubmatch(p.row(p.plan.List, 0)); title != nil {
+		more = int(parseIndex(title[1]))
 	}
-	if title == nil {
-		return append(all, fmt.Sprintf("%d messages are in flight, and the list has no title", len(p.v.Messages)))
-	}
-	if news := slices.DeleteFunc(slices.Clone(unlisted), p.isRoutine); len(news) > int(parseIndex(title[2])) {
-		all = append(all, fmt.Sprintf("%v has no row, and is not routine: %q", news[0].Message, title[0]))
-	}
-	return append(all, p.countFaults(title, len(unlisted))...)
+	return append(all, p.countFaults(more, len(unlisted))...)
 }
 
-// isRoutine reports whether a message is a heartbeat, or has nothing that its receiver lacks or gets from an older message.
-func (p ringPicture) isRoutine(m view.InFlight) bool {
-	to := p.v.Node(m.To)
-	switch m.Type {
-	case raftpb.MsgHeartbeat, raftpb.MsgHeartbeatResp:
-		return true
-	case raftpb.MsgApp:
-		lacks := func(e raftpb.Entry) bool { return to.Log.Term(e.Index) != e.Term && e.Index > to.Log.Compacted }
-		return isUp(to) && m.Commit <= to.Commit && !slices.ContainsFunc(m.Entries, lacks)
-	case raftpb.MsgAppResp:
-		hasProgress := isUp(to) && progressOf(to, m.From) != nil
-		return hasProgress && !m.Reject && m.Index <= progressOf(to, m.From).Match || slices.ContainsFunc(p.v.Messages, func(o view.InFlight) bool {
-			return o.ID != m.ID && o.Type == m.Type && o.From == m.From && o.To == m.To && o.Index == m.Index && o.Reject == m.Reject
-		})
+// isNamedBy reports whether a text has the whole name of a message, or the plain words for it, and else only what it carries.
+func (p ringPicture) isNamedBy(m *view.Message, text string) bool {
+	name, values, _ := strings.Cut(text, " ")
+	if name != m.Type.String() {
+		return p.f.Level == ringlayout.WithoutNumbers && p.meansInSimpleWords(m, text)
 	}
-	return false
+	return p.carries(m, values)
 }
 
 // takeListed reports whether a link has the message of a row. It removes one that is in flight from a list.
 func (p ringPicture) takeListed(unlisted *[]view.InFlight, link view.Link, row []string) bool {
 	matches := func(m *view.Message) bool {
-		kind, isCut := strings.CutSuffix("Msg"+row[3], "…")
-		hasType := m.Type.String() == kind || isCut && strings.HasPrefix(m.Type.String(), kind)
-		return m.From == link.From && m.To == link.To && hasType && p.carries(m, row[4])
+		return m.From == link.From && m.To == link.To && p.isNamedBy(m, row[3])
 	}
-	if fate := row[5]; fate != "" && row[6] == "" {
+	if fate := row[4]; fate != "" && row[5] == "" {
 		e, _ := p.lastEvent(func(e *view.Event) bool {
 			m := e.Message()
 			hasFate := e.Kind == view.Delivered && fate == "arrived" || (e.Kind == view.Lost || e.Kind == view.Dropped) && fate != "arrived"
@@ -85,7 +68,11 @@ func (p ringPicture) takeListed(unlisted *[]view.InFlight, link view.Link, row [
 		return e != nil
 	}
 	i := slices.IndexFunc(*unlisted, func(m view.InFlight) bool {
-		return max(int(m.Due)-p.v.Tick, 0) == int(parseIndex(row[6])) && matches(m.Message)
+		const narrow = 46 // such a list does not name the next tick
+		left := max(int(m.Due)-p.v.Tick, 0)
+		lacksRoom := grid.Width(strings.TrimRight(row[0], " ")+" · in 10 ticks") > p.plan.List.W
+		isDue := left == int(parseIndex(row[5])) || row[5] == "" && p.plan.List.W < narrow && (left == 1 || lacksRoom)
+		return isDue && matches(m.Message)
 	})
 	if i >= 0 {
 		*unlisted = slices.Delete(*unlisted, i, i+1)
@@ -135,14 +122,13 @@ func phrasesOf(m *view.Message) []string {
 
 // directions has the columns and rows to which each sign points.
 var directions = map[rune][2]int{
-	'▶': {1, 0}, '▼': {0, 1}, '◀': {-1, 0}, '▲': {0, -1},
+	'▶': {1, 0}, '▼': {0, 1}, '◀': {-1, 0}, '▲': {0, -1}, '▷': {1, 0}, '▽': {0, 1}, '◁': {-1, 0}, '△': {0, -1},
 }
 
-// laneFaults checks that each message can be selected, and that the words on the lanes are whole and true. Each direction
-// must be drawn, as long as there are no more than one broadcast has, and no lane that it could touch. Beyond that, listFaults
-// finds a missing one.
+// laneFaults checks that each message can be selected, and that its label is whole and true. In a triangle, each direction with a
+// message has a head at its receiver. A larger ring has the lanes of one node, and listFaults finds the other messages.
 func (p ringPicture) laneFaults() (all []string) {
-	taken, isDrawn := slices.Clone(p.plan.Boxes), map[view.Link]bool{}
+	taken, hasHead := slices.Clone(p.plan.Boxes), false
 	for _, m := range p.v.Messages {
 		i := slices.IndexFunc(p.f.HitAreas, func(a frame.HitArea) bool {
 			return a.Item.Kind == frame.Message && a.Item.Number == uint64(m.ID) && !a.ClickOnly
@@ -150,45 +136,32 @@ func (p ringPicture) laneFaults() (all []string) {
 		if i < 0 {
 			return []string{fmt.Sprintf("#%d cannot be selected", m.ID)}
 		}
-		place, link := p.f.HitAreas[i].Rect, view.Link{From: m.From, To: m.To}
-		isDrawn[link] = isDrawn[link] || !place.Empty() || isCut(p.v, m.From, m.To) || p.v.Node(m.To) == nil
-		switch {
-		case place.Empty():
+		if p.v.Node(m.To) == nil || p.v.Node(m.From) == nil {
 			continue
+		}
+		place := p.f.HitAreas[i].Rect
+		switch {
+		case (!place.Empty() || !p.plan.HasHub()) && !p.hasHeadAt(m.To):
+			all = append(all, fmt.Sprintf("no head points at the receiver of #%d", m.ID))
+		case place.Empty():
 		case slices.ContainsFunc(taken, func(r grid.Rect) bool { return !r.Intersect(place).Empty() }):
 			all = append(all, fmt.Sprintf("#%d covers something", m.ID))
-		case !p.plan.HasRays() && !isCut(p.v, m.From, m.To) && !p.hasHeadAt(m.To):
-			all = append(all, fmt.Sprintf("no head points at the receiver of #%d", m.ID))
-		case !p.isTrueWord(m.Message, place):
+		case !p.isTrueLabel(m.Message, place):
 			all = append(all, fmt.Sprintf("#%d %v is drawn as %q", m.ID, m.Message, p.row(place, 0)))
 		}
-		taken = append(taken, place)
+		taken, hasHead = append(taken, place), true
 	}
-	canTouch := !p.plan.HasRays() && p.hasLane()
-	for link, ok := range isDrawn {
-		if !ok && len(isDrawn) < len(p.v.Nodes) && !canTouch {
-			all = append(all, fmt.Sprintf("%v has no lane", link))
-		}
+	if hasHead && !strings.ContainsAny(p.words(p.plan.Area), "▶◀▲▼▷◁△▽╳") {
+		all = append(all, "no message has a lane")
 	}
 	return all
 }
 
-// hasLane reports whether the ring has the head or the cross of any message.
-func (p ringPicture) hasLane() bool {
-	for y := range p.plan.Area.H {
-		if strings.ContainsAny(p.row(p.plan.Area, y), "▶◀▲▼▷◁△▽╳") {
-			return true
-		}
-	}
-	return false
-}
-
-// hasHeadAt reports whether a filled head touches the box of a node, and points at it. A cross can have its cell.
+// hasHeadAt reports whether a head touches the box of a node, and points at it. The ring can have a lost message on that lane.
 func (p ringPicture) hasHeadAt(id view.NodeID) bool {
 	box := p.boxOf(id)
-	around := grid.Rect{X: box.X - 1, Y: box.Y - 1, W: box.W + 2, H: box.H + 2}.Intersect(p.plan.Area)
-	for y := around.Y; y < around.Bottom(); y++ {
-		for x := around.X; x < around.Right(); x++ {
+	for y := p.plan.Area.Y; y < p.plan.Area.Bottom(); y++ {
+		for x := p.plan.Area.X; x < p.plan.Area.Right(); x++ {
 			if d, isHead := directions[p.rows[y][x]]; isHead && box.Contains(x+d[0], y+d[1]) || p.rows[y][x] == '╳' {
 				return true
 			}
@@ -197,10 +170,10 @@ func (p ringPicture) hasHeadAt(id view.NodeID) bool {
 	return false
 }
 
-// wallFaults checks that a wall between corners has no gap: it stands between two nodes just if no message can pass, also
+// wallFaults checks that a wall has no gap: it stands between two nodes just if no message can pass, also
 // by way of other nodes.
 func (p ringPicture) wallFaults() (all []string) {
-	if p.plan.HasRays() || !strings.ContainsAny(p.panePicture.String(), "═║") {
+	if !strings.ContainsAny(p.panePicture.String(), "═║") {
 		return nil
 	}
 	isMember := func(n *view.Node) bool { return n.Up || !n.Removed }
@@ -234,16 +207,21 @@ func (p ringPicture) flood(reached map[[2]int]bool, x, y int) {
 	}
 }
 
-// crossesWall reports whether a cell has a lane in place of the wall: a piece of the wall leads straight into it.
+// crossesWall reports whether a cell has a lane or a label in place of the wall: a piece of the wall leads straight into it.
 func (p ringPicture) crossesWall(x, y int) bool {
 	leadsBack := map[[2]int]string{{-1, 0}: "═╔╚╠╦╩╬", {1, 0}: "═╗╝╣╦╩╬", {0, -1}: "║╔╗╠╣╦╬", {0, 1}: "║╚╝╠╣╩╬"}
 	for d, walls := range leadsBack {
-		for i := 0; p.plan.Area.Contains(x+i*d[0], y+i*d[1]); i++ {
+		for i, blanks := 0, 0; p.plan.Area.Contains(x+i*d[0], y+i*d[1]); i++ {
 			sign := p.rows[y+i*d[1]][x+i*d[0]]
 			if strings.ContainsRune(walls, sign) {
 				return true
 			}
-			if !strings.ContainsRune("─│╭╮╰╯╳▶◀▲▼▷◁△▽", sign) {
+			if sign == ' ' {
+				blanks++
+			} else {
+				blanks = 0
+			}
+			if blanks > 2 || blanks > 0 && d[1] != 0 && i > 0 {
 				break
 			}
 		}
@@ -251,36 +229,32 @@ func (p ringPicture) crossesWall(x, y int) bool {
 	return false
 }
 
-// isTrueWord checks the text of a message, and that its arrow does not point away from its receiver.
-func (p ringPicture) isTrueWord(m *view.Message, place grid.Rect) bool {
-	text, from, to := p.row(place, 0), p.boxOf(m.From), p.boxOf(m.To)
+// isTrueLabel checks the label of a message. Answers that differ have both their labels. A message without a label has one cell.
+func (p ringPicture) isTrueLabel(m *view.Message, place grid.Rect) bool {
+	text, _, _ := strings.Cut(strings.TrimSpace(p.row(place, 0)), "  ")
 	if place.W == 1 {
-		from = place
+		return text != "" && (text != "✗" || m.Reject) && (text != "✓" || !m.Reject)
 	}
-	for sign, d := range directions {
-		if strings.ContainsRune(text, sign) && d[0]*(to.X-from.X)+2*d[1]*(to.Y-from.Y) > 0 {
-			text = strings.Replace(text, string(sign), "", 1)
-		}
-	}
-	hasShape := place.W == 1 || strings.HasPrefix(text, "(") == strings.HasSuffix(m.Type.String(), "Resp")
-	if strings.HasPrefix(text, "(") {
-		text = strings.Trim(text, "() ")
-	}
-	if isSimple := p.f.Level == ringlayout.WithoutNumbers; isSimple && p.meansInSimpleWords(m, strings.TrimSpace(text)) {
-		return hasShape
-	}
-	return hasShape && p.carries(m, strings.TrimSpace(text))
+	return p.isNamedBy(m, text)
 }
+
+// countsNotes reports whether the picture says that some notes have no room.
+func (p ringPicture) countsNotes() bool {
+	return ringNoteCount.MatchString(p.words(p.plan.Logs) + " " + p.words(p.plan.Notes) + " ")
+}
+
+var ringNoteCount = regexp.MustCompile(` \+\d+ `)
 
 var ringClient = regexp.MustCompile(`client at (n\d+) +(waits for|has its answer: ✓ put) (\w+=\w+)[ ,]`)
 
-// clientFaults checks that a client is shown if one waits, and the puts that the list names.
+// clientFaults checks that a client is shown if one waits, and the puts that the notes name.
 func (p ringPicture) clientFaults() (all []string) {
 	waits := slices.ContainsFunc(p.v.Requests, func(r *view.Request) bool { return !r.NoWait })
-	if p.has("client waits") && !waits || waits && !strings.Contains(p.words(p.plan.List), "client") && !p.mayOmitClients() {
+	hasOtherTag := p.plan.Notes.Empty() && slices.ContainsFunc(p.v.Requests, func(r *view.Request) bool { return p.tagOf(r.Node) != "" })
+	if p.has("client waits") && !waits || waits && !p.has("client") && !p.countsNotes() && !hasOtherTag {
 		all = append(all, fmt.Sprint("a client waits: ", waits))
 	}
-	for _, row := range ringClient.FindAllStringSubmatch(p.words(p.plan.List), -1) {
+	for _, row := range ringClient.FindAllStringSubmatch(p.panePicture.String(), -1) {
 		isIt := func(r *view.Request) bool { return r.Node.String() == row[1] && r.Key+"="+r.Value == row[3] }
 		isTrue := slices.ContainsFunc(p.v.Requests, isIt)
 		if row[2] != "waits for" {

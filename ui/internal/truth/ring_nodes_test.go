@@ -5,7 +5,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"unicode"
 
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -30,6 +29,7 @@ func readRing(m *moment, p *panePicture) ringPicture {
 	plan.Area = plan.Origin
 	for i := range plan.Boxes {
 		plan.Boxes[i].X, plan.Boxes[i].Y = plan.Boxes[i].X+plan.Origin.X, plan.Boxes[i].Y+plan.Origin.Y
+		plan.Tags[i].X, plan.Tags[i].Y = plan.Tags[i].X+plan.Origin.X, plan.Tags[i].Y+plan.Origin.Y
 	}
 	return ringPicture{m, p, plan}
 }
@@ -45,7 +45,7 @@ func (p ringPicture) faults() (all []string) {
 			"frame": p.hasWholeFrame(n, box), "role": p.hasTrueRole(n, box), "timer": p.hasTrueTimer(n, box), "tags": p.hasTrueTags(n),
 			"entries": p.hasTrueEntries(n), "voters": p.hasTrueVoters(n), "quorum": p.hasTrueQuorum(n),
 			"commit line": p.hasTrueCommitLine(n), "numbers": p.hasTrueNumbers(n), "unsaved entries": p.hasTrueUnsaved(n),
-			"line of stores": p.hasTrueStoreLine(n),
+			"vote": p.hasTrueVote(n, box),
 		} {
 			if !holds {
 				all = append(all, fmt.Sprintf("wrong %s of %v", subject, n.ID))
@@ -68,14 +68,15 @@ func (p ringPicture) boxOf(id view.NodeID) grid.Rect {
 func (p ringPicture) row(r grid.Rect, y int) string { return string(p.rows[r.Y+y][r.X:r.Right()]) }
 
 func (p ringPicture) hasWholeFrame(n *view.Node, box grid.Rect) bool {
-	sides, letters := "╭╮╰╯│┆", ""
-	if box.H == 1 { // it has no inside for the letter of its side
-		sides, letters = " ", "ABCDEFGHI"
-	}
+	const letters = "ABCDEFGHI" // of its side
+	sides := "╭╮╰╯│┆"
 	if n.ID == p.f.Selected {
 		sides = "┏┓┗┛┃╏"
 	}
-	for _, row := range p.rows[box.Y:box.Bottom()] {
+	for y, row := range p.rows[box.Y:box.Bottom()] {
+		if isInside := y > 0 && y < box.H-1; isInside && (row[box.X+1] != ' ' || row[box.Right()-2] != ' ') {
+			return false // a text touches the frame
+		}
 		if !strings.ContainsRune(sides+letters, row[box.X]) || !strings.ContainsRune(sides, row[box.Right()-1]) {
 			return false
 		}
@@ -83,17 +84,12 @@ func (p ringPicture) hasWholeFrame(n *view.Node, box grid.Rect) bool {
 	return true
 }
 
-var ringName = regexp.MustCompile(`n\d+( stale)?`)
-
-var ringTerm = regexp.MustCompile(`\b(?:t|term )(?:\d+→)?(\d+)`)
+var ringTerm = regexp.MustCompile(`\b(?:t|term ?)(?:\d+→)?(\d+)`)
 
 func (p ringPicture) hasTrueRole(n *view.Node, box grid.Rect) bool {
 	text := p.words(box)
-	if box.H > ringlayout.LowBox { // a tag can follow the name, or stand below the role
-		text = ringName.FindString(p.row(box, 0)) + " " + p.row(box, 1) + " " + p.row(box, box.H-1)
-	}
 	isSuperseded := slices.ContainsFunc(p.v.Nodes, func(other *view.Node) bool { return leads(other) && other.Term > n.Term })
-	hasTerm := box.H == 1 || ringTerm.MatchString(text) && labelShows(text, ringTerm, n.Term)
+	hasTerm := ringTerm.MatchString(text) && labelShows(text, ringTerm, n.Term)
 	isLearner := p.anyConfig(func(c *view.Config) bool { return slices.Contains(c.Learners, n.ID) })
 	for signs, holds := range map[string]bool{
 		"★ leader": leads(n), "◆": n.Role == view.Candidate, "◇ pre-cand": n.Role == view.PreCandidate, "follower": n.Up && n.Role == view.Follower,
@@ -205,18 +201,23 @@ func namesTrueSides(s *statement) bool {
 
 var ringTag = regexp.MustCompile(`(?:(` + ringNodes + `): )?(cut off|no quorum|leaving|no member|stalled(?: for|:) \d+\b…?)`)
 
-// tagsOf returns the tags that stand next to the box of a node, or after its name.
+// tagOf returns the text in the slot of a node's tag.
+func (p ringPicture) tagOf(id view.NodeID) string {
+	slot := p.plan.Tags[slices.Index(p.plan.Boxes, p.boxOf(id))].Rect
+	if slot.Empty() {
+		return ""
+	}
+	return strings.TrimSpace(p.row(slot, 0))
+}
+
+// tagsOf returns the tag of a node, and the notes that name it.
 func (p ringPicture) tagsOf(id view.NodeID) (tags []string) {
-	box := p.boxOf(id)
-	beside, aboveAndBelow := grid.Rect{X: box.X - 2, Y: box.Y, W: box.W + 4, H: box.H}, grid.Rect{X: box.X, Y: box.Y - 1, W: box.W, H: box.H + 2}
-	for y, row := range p.rows {
-		for _, found := range findInRow(ringTag, row) {
-			place := grid.Rect{X: found.x, Y: y, W: found.width, H: 1}.Intersect(p.plan.Area)
-			isNear := !place.Intersect(beside).Empty() || !place.Intersect(aboveAndBelow).Empty()
-			isOfThread := found.x > 1 && unicode.IsLower(row[found.x-2]) // "append stalled: 3"
-			if isNear && !isOfThread || slices.Contains(parseRingNodes(found.groups[1]), id) {
-				tags = append(tags, found.groups[2])
-			}
+	if own := ringTag.FindStringSubmatch(p.tagOf(id)); own != nil && own[0] == p.tagOf(id) { // not "append stalled: 3"
+		tags = append(tags, own[2])
+	}
+	for _, found := range ringTag.FindAllStringSubmatch(p.panePicture.String(), -1) {
+		if slices.Contains(parseRingNodes(found[1]), id) {
+			tags = append(tags, found[2])
 		}
 	}
 	return tags

@@ -70,16 +70,15 @@ func ringChecks() checks {
 			return slices.ContainsFunc(s.v.Nodes, func(n *view.Node) bool { return n.Up && s.hasPendingChange(n, s.text(0), committed) })
 		})
 	}
-	readInPicture := wording("idle links not drawn", "some messages not drawn", "not all drawn", "term %d", "removed from the cluster", "removed", "cut off", "no quorum", "leaving", "no member", "pinned", ", ",
-		"logs", "stores", "network", "%s timer", "conflict", "conflict from %d", "snapshot", "timer", "term", "vote", "commit", "applied",
-		"filled", "known as committed", "its node knows of the commit", ": term %d, index %d", ": term/index", "not final", "final",
-		"committed up to %d", "Committed up to %d. %s",
-		"The log is committed up to index %d. %s", "%s do not know that.",
-		"%s does not know that.", "%s; not known to %s", "%s; not all know it",
-		"%d in flight", "%d more", "%d routine", "%d heartbeats and repeats", "1 heartbeat or repeat", "arrived", "%d arrived", "%d lost", "%s and %d more", "1 more client", "%d more clients", "in tick %d", "in 1 tick", "in %d ticks", "vote?", "yes", "no",
+	readInPicture := wording("term %d", "removed from the cluster", "removed", "cut off", "no quorum", "leaving", "no member", "pinned", ", ",
+		"logs", "stores", "network", "%s timer", "conflict", "conflict from %d", "snapshot", "timer", "vote", "commit", "applied",
+		"filled", "committed", "known committed", "its node knows that it is committed", "term 2, index 5", "term/index", "not final", "final",
+		"committed up to %d", "%s; not known to %s", "%s; not all know it", "1 more log", "%d more logs",
+		"%d more", "arrived", "%d lost", "%s and %d more", "in tick %d", "in 1 tick", "in %d ticks", "yes", "no",
 		"client", "client waits", "client at %v", "waits for %s", "%d waiting", "no answer yet for %s", "has its answer: %s",
-		"%s paused", "numbers", "simpler", "beat", "%v of %d", "%v of new %d", "timed out", "timed out, new %d", "new: %d", "new timeout %d", "chk", "stale", "none", "%s waits", "%v's progress", "%v sees", "%v's %s", "not saved", "%s not saved", "index %s not saved", "missing", "save", "update", "joint, new voters %s",
-		"on %v: ", "voters %s", "learners %s", "old voters %s, new %s")
+		"%s paused", "leader", "not active", "numbers", "simpler", "beat", "%v of %d (new)", "timed out", "timed out, new %d", "stale", "none", "%s waits",
+		"%v's progress", "not saved", "unsaved", "%d unsaved", "last %d not saved", "index %s not saved", "save", "it is final",
+		"joint, new voters %s", "on %v: ", "voters %s", "learners %s", "old voters %s, new %s")
 	linkFaults := linkFaultChecks()
 	delete(linkFaults, "network")
 	delete(linkFaults, "all others") // only the view of the messages has these texts
@@ -92,6 +91,7 @@ func ringChecks() checks {
 			e, _ := s.lastEvent(func(e *view.Event) bool { return e.Kind == view.Proposed && e.Request().NoWait })
 			return e != nil
 		}),
+		"nothing in flight":            fact(func(s *statement) bool { return len(s.v.Messages) == 0 }),
 		"partition %s":                 fact(namesTrueSides),
 		"quorum %d of %d":              fact(func(s *statement) bool { return 2*s.int(0) > s.int(1) && 2*(s.int(0)-1) <= s.int(1) }),
 		"%s is committed, not applied": pending(true),
@@ -225,7 +225,7 @@ func TestNoSizeOfTheRingLosesAMessage(t *testing.T) {
 	m := r.moment(r.lab.Len() - 1)
 	defer m.close()
 	for w := 44; w < 130; w += 9 {
-		for h := 9; h < 30; h += 4 {
+		for h := 10; h < 30; h += 4 {
 			f := m.ringFrame(false)
 			f.Level = ringLevels[(w+h)%len(ringLevels)]
 			g := grid.New(w, h)

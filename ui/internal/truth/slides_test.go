@@ -109,11 +109,6 @@ func plainWordChecks() checks {
 			return s.hasMessage(func(m *view.Message) bool { return m.Reject == isRejected }, types...)
 		})
 	}
-	carries := func(kind raftpb.MessageType) check {
-		return fact(func(s *statement) bool {
-			return s.hasMessage(func(m *view.Message) bool { return slices.ContainsFunc(m.Entries, s.namesWrite) }, kind)
-		})
-	}
 	isFinal := fact(func(s *statement) bool {
 		return s.hasMessage(func(m *view.Message) bool {
 			e := s.v.Node(m.From).Log.Entry(m.Commit)
@@ -121,10 +116,13 @@ func plainWordChecks() checks {
 		}, raftpb.MsgApp)
 	})
 	return checks{
-		"vote for me?": means(false, raftpb.MsgVote), "would you vote for me?": means(false, raftpb.MsgPreVote),
-		"I lead": means(false, raftpb.MsgHeartbeat, raftpb.MsgApp), "something is missing": means(true, raftpb.MsgAppResp),
+		"vote for me?": means(false, raftpb.MsgVote), "would you vote?": means(false, raftpb.MsgPreVote),
+		"I lead": means(false, raftpb.MsgHeartbeat, raftpb.MsgApp), "no match": means(true, raftpb.MsgAppResp),
 		"take my snapshot": means(false, raftpb.MsgSnap), "log update": means(false, raftpb.MsgApp),
-		"please write %s": carries(raftpb.MsgProp),
+		"please write %s": fact(func(s *statement) bool {
+			isNamed := func(m *view.Message) bool { return s.text(0) == "" || slices.ContainsFunc(m.Entries, s.namesWrite) }
+			return s.hasMessage(isNamed, raftpb.MsgProp)
+		}),
 		"save %s": fact(func(s *statement) bool {
 			return s.hasMessage(func(m *view.Message) bool {
 				isCounted := s.text(0) == fmt.Sprint(len(m.Entries), " entries")

@@ -18,8 +18,6 @@ type selection struct {
 	ring bool
 	// hidesNumbers is the level of the ring. A step of a lesson chooses its level, unless the reader sets lessonHasNumbers.
 	hidesNumbers, lessonHasNumbers bool
-	// hasPlainLanes is Frame.PlainLanes.
-	hasPlainLanes bool
 	// zoom is set while the pane in focus fills the view.
 	zoom bool
 	// focus has the pane of each view that gets the arrow keys, frame.NoPane for the main one.
@@ -123,9 +121,9 @@ func (s *selection) showsRing() bool { return s.ring && s.page == frame.ClusterP
 // SetRing chooses between the ring and the row, also while another view is shown.
 func (s *selection) SetRing(on bool) { s.ring = on }
 
-// BeginRing sets the level with which the ring begins, and Frame.PlainLanes.
-func (s *selection) BeginRing(numbers, plainLanes bool) {
-	s.hidesNumbers, s.hasPlainLanes = !numbers, plainLanes
+// BeginRing sets the level with which the ring begins.
+func (s *selection) BeginRing(numbers bool) {
+	s.hidesNumbers = !numbers
 }
 
 // ToggleNumbers switches the level of the ring. In another view, it chooses the numbers.

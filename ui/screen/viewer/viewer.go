@@ -92,7 +92,6 @@ func (v *Viewer) Content() *frame.Frame {
 		Page:       v.page,
 		Ring:       v.ring,
 		Level:      v.level(),
-		PlainLanes: v.hasPlainLanes,
 		Focus:      v.Pane(),
 		Cursors:    v.cursors,
 		Tops:       v.tops,

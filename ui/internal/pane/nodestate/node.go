@@ -52,7 +52,7 @@ func (n Node) Keys(width int) []paint.Piece {
 	case n.Unknown.Has(view.FactStore), n.Removed && n.Down() && n.KV.Len() == 0:
 		return []paint.Piece{paint.Plain("–")}
 	case n.Down() && n.KV.Len() == 0:
-		return []paint.Piece{paint.In(paint.Faint, grid.Fit(width, n.f.T("was in memory"), n.f.T("lost"), "–"))}
+		return []paint.Piece{paint.In(paint.Faint, grid.Fit(width, n.f.T("was in memory"), n.f.T("down"), "–"))}
 	case n.KV.Len() == 0:
 		return []paint.Piece{paint.In(paint.Faint, n.f.T("empty"))}
 	}

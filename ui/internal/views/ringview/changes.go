@@ -14,15 +14,15 @@ import (
 
 // This file finds the old values of the numbers: those before the shown step or tick, and before the cause of the shown Ready.
 
-// findNodeBeforeCause returns the value for picture.beforeCause. The changes of a cause stay until its Ready has ended, so
+// findNodeBeforeCause returns the value for source.beforeCause. The changes of a cause stay until its Ready has ended, so
 // that one screen has the input, the change and the output.
-func (p *picture) findNodeBeforeCause() *view.Node {
-	n := p.ReadyOwner()
-	if !p.hasNumbers() || p.Tick != nil || n == nil || !n.Up || !nodestate.ShowsChanges(p.Frame) || !traffic.IsReadyCurrent(p.Frame) {
+func (s *source) findNodeBeforeCause() *view.Node {
+	n := s.ReadyOwner()
+	if !s.hasNumbers || s.Tick != nil || n == nil || !n.Up || !nodestate.ShowsChanges(s.Frame) || !traffic.IsReadyCurrent(s.Frame) {
 		return nil
 	}
-	rd := p.ShownReady()
-	switch showsWaiting := n.ReadyWaiting && !p.InProgress(); {
+	rd := s.ShownReady()
+	switch showsWaiting := n.ReadyWaiting && !s.InProgress(); {
 	case showsWaiting:
 		rd = nil
 	case rd == nil || rd.IsStart():
@@ -33,21 +33,21 @@ func (p *picture) findNodeBeforeCause() *view.Node {
 		node view.NodeID
 		rd   *view.Ready
 	}
-	return memo.Get(p.Memo, key{p.Step(p.At), n.ID, rd}, func() *view.Node {
-		call, ok := p.Causes.At(max(p.ReadyAt(), p.Oldest)).LastCall(n.ID, rd, frame.LookBack)
-		if !ok || call.Step <= p.Oldest || p.hasOtherReadySince(call.Step, n.ID, rd != nil) {
+	return memo.Get(s.Memo, key{s.Step(s.At), n.ID, rd}, func() *view.Node {
+		call, ok := s.Causes.At(max(s.ReadyAt(), s.Oldest)).LastCall(n.ID, rd, frame.LookBack)
+		if !ok || call.Step <= s.Oldest || s.hasOtherReadySince(call.Step, n.ID, rd != nil) {
 			return nil
 		}
-		return p.Step(call.Step - 1).View.Node(n.ID)
+		return s.Step(call.Step - 1).View.Node(n.ID)
 	})
 }
 
 // hasOtherReadySince reports whether a node has taken a Ready other than the shown one after a step. raft can spread the
 // committed entries of one call over several Readies, whose changes are not those of the shown one.
-func (p *picture) hasOtherReadySince(step int, id view.NodeID, isShownTaken bool) bool {
+func (s *source) hasOtherReadySince(step int, id view.NodeID, isShownTaken bool) bool {
 	takes := 0
-	for i := step + 1; i <= p.At; i++ {
-		if s := p.Step(i); s.Node == id && s.Kind == view.KindTake {
+	for i := step + 1; i <= s.At; i++ {
+		if step := s.Step(i); step.Node == id && step.Kind == view.KindTake {
 			takes++
 		}
 	}
@@ -56,9 +56,9 @@ func (p *picture) hasOtherReadySince(step int, id view.NodeID, isShownTaken bool
 
 // findOldValue returns the value that a node had before it changed. ok is false if it has not changed. read reports whether a
 // state of the node has the value.
-func findOldValue[V comparable](p *picture, n nodestate.Node, read func(*view.Node) (V, bool)) (old V, ok bool) {
+func findOldValue[V comparable](s *source, n nodestate.Node, read func(*view.Node) (V, bool)) (old V, ok bool) {
 	now, _ := read(n.Node)
-	for _, was := range [...]*view.Node{n.Was, p.beforeCause} {
+	for _, was := range [...]*view.Node{n.Was, s.beforeCause} {
 		if was == nil || was.ID != n.ID {
 			continue
 		}
@@ -75,9 +75,9 @@ func formatChange(old, now string, width int) paint.Piece {
 }
 
 // formatCounter returns a number of a node, or its change.
-func (p *picture) formatCounter(n nodestate.Node, width int, read func(*view.Node) (uint64, bool)) paint.Piece {
+func (s *source) formatCounter(n nodestate.Node, width int, read func(*view.Node) (uint64, bool)) paint.Piece {
 	now, _ := read(n.Node)
-	old, hasChanged := findOldValue(p, n, read)
+	old, hasChanged := findOldValue(s, n, read)
 	if !hasChanged {
 		old = now
 	}
@@ -85,7 +85,7 @@ func (p *picture) formatCounter(n nodestate.Node, width int, read func(*view.Nod
 		old, now uint64
 		width    int
 	}
-	return memo.Get(p.Memo, key{old, now, width}, func() paint.Piece {
+	return memo.Get(s.Memo, key{old, now, width}, func() paint.Piece {
 		if !hasChanged {
 			return paint.Plain(strconv.FormatUint(now, 10))
 		}

@@ -1,7 +1,6 @@
 package ringview
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -91,10 +90,10 @@ func TestWhatThePictureSays(t *testing.T) {
 	}{
 		{"the first conflict and the newest entry are not folded", divided + "; put d 1; put e 1; put f 1; put g 1; settle",
 			[]string{"conflict", "[2/5", "▐3/9"}, nil},
-		{"the entries of the founders are folded", "settle", []string{"▐1-3▌▐2/4 no-op▌"}, []string{"add n"}},
-		{"a forgotten commit differs from a missing one", "crash 2; put x 1", []string{"[2/4 no-op]", "[2/5 x=1]", "Committed up to 4. n2 does not know that."}, nil},
+		{"the entries of the founders are folded", "settle", []string{"▐…1/3▌▐2/4 no-op▌"}, []string{"add n"}},
+		{"a forgotten commit differs from a missing one", "crash 2; put x 1", []string{"[2/4 no-op]", "[2/5 x=1]", "committed up to 4; not known to n2"}, nil},
 		{"a candidate counts its votes", "campaign 2; ready 2", []string{"n2: votes ■□"}, nil},
-		{"a leader counts answers", "put x 1; ready 1", []string{"n1: entry 2/5 ■□ needs 1 more answer", "waits for x=1"}, nil},
+		{"a leader counts answers", "put x 1; ready 1", []string{"entry 2/5 ■□ needs 1 more answer", "waits for x=1"}, nil},
 		{"a lost message stays with its Ready", "isolate 3; put x 1; ready 1", []string{"x=1 · lost"}, nil},
 		{"it goes when the link is healed", "isolate 3; put x 1; ready 1; heal", nil, []string{"lost", "╳"}},
 		{"a cut has a direction", "cut 3->2", []string{"cut n3→n2", "╳"}, []string{"cut off"}},
@@ -103,16 +102,16 @@ func TestWhatThePictureSays(t *testing.T) {
 		{"a long store is cut before it goes", "put x 1; put y 2; settle; add 4; run 3", []string{" kv", " x=1"}, []string{" vote "}},
 		{"lost puts are counted", divided, []string{"3 lost: a=1, b=1, c=1"}, []string{"needs", "waits"}},
 		{"a lost put does not wait", divided + "; heal; run 2; isolate 1; put q 2 via 1", []string{"; 3 lost"}, []string{"waits for a"}},
-		{"an empty list has no heading", "put x 1", nil, []string{"in flight"}},
-		{"a joint quorum has two rows", "change +4 -2 explicit; run 2; put x 1", []string{"2/6 old voters ■□", "  new voters ■□"}, nil},
-		{"a run of no-op entries has one column", "fill 50", []string{"5-54", "[2/5…2/54]"}, nil},
-		{"a tick names no content that it does not know", "put x 1; put y 2; run 1 settled", []string{"MsgApp · arrived"}, []string{"App 2/"}},
-		{"a MsgApp with a no-op is not empty", "campaign 2; until leader == 2; ready 2", []string{"MsgApp 3/5 no-op"}, []string{"empty"}},
-		{"sides that are no neighbours have letters", "add 4; run 2; partition 1,3", []string{"┏A━━ n1", "╭B── n2"}, []string{"═", "║"}},
-		{"the title counts a message that has arrived", "put x 1; ready 1; deliver 1->2", []string{"1 in flight, 1 arrived"}, nil},
+		{"an empty list says so", "put x 1", []string{"nothing in flight"}, nil},
+		{"a joint quorum has two meters", "change +4 -2 explicit; run 2; put x 1", []string{"2/6 old ■□, new ■□"}, nil},
+		{"a run of no-op entries has one column", "fill 50", []string{"[2/5…2/54]"}, nil},
+		{"a tick has each of its messages", "put x 1; put y 2; run 1 settled", []string{"MsgApp 2/5 x=1 · arrived", "MsgApp 2/6 y=2 · arrived", "10 more"}, nil},
+		{"a MsgApp with a no-op is not empty", "campaign 2; until leader == 2; ready 2", []string{"MsgApp 3/5 no-op"}, []string{"no entries"}},
+		{"sides that are no neighbours have letters", "add 4; run 2; partition 1,3", []string{"A  ★ leader", "B  follower"}, []string{"═", "║"}},
+		{"the list has a message that has arrived", "put x 1; ready 1; deliver 1->2", []string{"n1 → n2    MsgApp 2/5 x=1 · arrived"}, nil},
 		{"an early answer is no name of a client", "put x 1 nowait", []string{"client"}, []string{"client 204"}},
 		{"a delayed message says when it is due", "link all delay=3; put x 1; ready 1", []string{"in 3 ticks"}, nil},
-		{"a log that ends in a fold says where", "crash 3; put a 1; put b 1; put c 1; put d 1; put e 1; put f 1; settle", []string{"▐1-3▌[2/4]"}, nil},
+		{"a log that ends in a fold says where", "crash 3; put a 1; put b 1; put c 1; put d 1; put e 1; put f 1; settle", []string{"▐…1/3▌[2/4]"}, nil},
 		{"the entry of the caption is not folded", "put a 1; put b 1; put c 1; put d 1; put e 1; put f 1; settle 1,3; first 1 deliver 1->2",
 			[]string{"[2/5 a=1]"}, nil},
 		{"a slow disk and a slow clock are named", "slow-disk 2 3; clock 3 50%", []string{"slow disk", "clock 50%"}, nil},
@@ -172,26 +171,19 @@ func TestAFullRingStaysClear(t *testing.T) {
 	}
 }
 
-// placeOf returns the place of the first message in flight to a node.
-func placeOf(t *testing.T, f *frame.Frame, to view.NodeID) grid.Rect {
-	t.Helper()
-	draw(f, 160, 20)
-	m := f.View().Messages[slices.IndexFunc(f.View().Messages, func(m view.InFlight) bool { return m.To == to })]
-	i := slices.IndexFunc(f.HitAreas, func(a frame.HitArea) bool {
-		return !a.ClickOnly && a.Item.Kind == frame.Message && a.Item.Number == uint64(m.ID)
-	})
-	return f.HitAreas[i].Rect
-}
-
-func TestAMessageLeavesFromItsSenderAndMovesAlongItsLink(t *testing.T) {
+func TestAMessageMovesAlongItsLaneAndItsLabelStays(t *testing.T) {
 	f := ledByN1(t, "nodes=3", "campaign 3; until len(messages) > 0")
-	var columns []int
-	for _, f.Motion = range []float64{0.9, 0.1, 0} {
-		columns = append(columns, placeOf(t, f, 2).X)
+	var dots, labels []int
+	for _, f.Motion = range []float64{0.9, 0.5} {
+		for row := range strings.SplitSeq(draw(f, 160, 20).Render(grid.Plain()), "\n") {
+			beforeLabel, _, hasLabel := strings.Cut(row, "─ vote for me?")
+			if beforeDot, _, hasDot := strings.Cut(row, "●"); hasLabel && hasDot {
+				dots, labels = append(dots, grid.Width(beforeDot)), append(labels, grid.Width(beforeLabel))
+			}
+		}
 	}
-	const sendersEdge = 18
-	if columns[0] > sendersEdge+2 || columns[0] >= columns[1] || columns[1] >= columns[2] {
-		t.Errorf("the message from n3 is in the columns %v, want it to leave column %d to the right", columns, sendersEdge)
+	if len(dots) != 2 || dots[0] >= dots[1] || labels[0] != labels[1] {
+		t.Errorf("the message from n3 is in the columns %v, and its label in %v", dots, labels)
 	}
 }
 
@@ -247,29 +239,8 @@ func TestTheTwoStatesDifferInASCII(t *testing.T) {
 	f.Signs.ASCII = true
 	g := draw(f, 80, 12)
 	g.ASCII()
-	if got := g.Render(grid.Plain()); !strings.Contains(got, "[1-4](2/5 x=1)") {
+	if got := g.Render(grid.Plain()); !strings.Contains(got, "2/4](2/5 x=1)") {
 		t.Errorf("the states look alike:\n%s", got)
-	}
-}
-
-func TestNoColumnComesOrGoesWithAStep(t *testing.T) {
-	titles := regexp.MustCompile(`(?m)(timer|commit|applied|vote|kv) [^\n]*$`)
-	f := ledByN1(t, "nodes=3", "put color red; settle; isolate 1; put a 1 via 1; campaign 2; settle; add 4; heal; run 3")
-	last := f.At
-	for _, w := range []int{80, 120, 200} {
-		seen := map[string]bool{}
-		for f.At = 0; f.At <= last; f.At += 7 {
-			f.Ready = nil
-			_, logs, _ := strings.Cut(draw(f, w, 14).Render(grid.Plain()), "Logs")
-			logs, _, _ = strings.Cut(logs, "\n")
-			columns := strings.ReplaceAll(titles.FindString(logs), " ", "")
-			if seen[columns] = true; !strings.HasSuffix(columns, "kv") {
-				t.Fatalf("width %d, step %d: the titles lack kv: %q", w, f.At, logs)
-			}
-		}
-		if len(seen) != 1 {
-			t.Errorf("width %d has the columns %v", w, seen)
-		}
 	}
 }
 
