@@ -134,7 +134,7 @@ func TestAStepShowsWhatItsTextTellsInThatOrder(t *testing.T) {
 		step   int
 		want   []string
 	}{
-		{"crash", 7, []string{"ApplyConfChange skipped"}},
+		{"crash", 7, []string{"✗ config skipped"}},
 		{"confstate", 4, []string{"n4 ignored"}},
 		{"figure8", 2, []string{"n1 became leader", "partitioned"}},
 		{"figure8", 9, []string{"overwrote 2/6…2/7 in its log, among them the entry 2/7 (x=milk)", "commit index is now 8"}},

@@ -31,7 +31,7 @@ func TestASlideHasThePictureOfItsText(t *testing.T) {
 		{"no note in a question", "ready", 7, before, []string{"commit 5"}, []string{"resets it to 4"}},
 		{"a whole call", "ready", 10, after, []string{"▶   must(storage.Append(rd.Entries))"}, nil},
 		{"a marked stage below the ring", "save-before-send", 5, after, []string{"(✓ granted)", "✓ send  ▶ save-wal"}, nil},
-		{"only the fields", "ready", 9, before, []string{"commit 5→8", "Snapshot         3/8"}, []string{"logs", "saveSnapshot", "unstable"}},
+		{"only the fields", "ready", 9, before, []string{"commit 5→8", "Snapshot    3/8"}, []string{"logs", "saveSnapshot", "unstable"}},
 		{"a term beside its text", "async", 2, after, []string{"The two MsgApp", "append thread ·"}, nil},
 		{"a whole summary", "confstate", 10, after, []string{"• A snapshot lists", "• A new voter counts"}, nil},
 		{"the rows of a story", "ready", 6, after, []string{"n1 #6", "n2 #5", "n1 #7"}, []string{"no-op", "n3 #"}},

@@ -102,7 +102,7 @@ func (r *viewReader) valueInLine(title string, n *view.Node) string {
 }
 
 func (r *viewReader) title() string {
-	return r.rows[slices.IndexFunc(r.rows, func(row string) bool { return strings.Contains(row, "   HardState   ") })-1]
+	return r.rows[slices.IndexFunc(r.rows, func(row string) bool { return regexp.MustCompile(`save +HardState`).MatchString(row) })-1]
 }
 
 func (r *viewReader) forEachUp(read func(n *view.Node)) {
@@ -184,7 +184,7 @@ var factReaders = map[string]func(r *viewReader){
 		}
 	},
 	"five fields of the Ready": func(r *viewReader) {
-		r.want(r.all(), `Ready.* of n\d.*\n│ +HardState .*\n(.*\n)?│ +Entries .*\n(.*\n)?│ +Messages .*\n(.*\n)?│ +CommittedEntries .*\n(.*\n)?│ +Snapshot `)
+		r.want(r.all(), `Ready.* of n\d.*\n│ +save +HardState .*\n│ +save +Entries .*\n│ +send +Messages .*\n│ +apply +CommittedEntries .*\n│ +save\+apply Snapshot `)
 	},
 	"count of the messages in flight": func(r *viewReader) {
 		if count := len(r.View().Messages); count > 0 {

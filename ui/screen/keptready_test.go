@@ -22,7 +22,7 @@ func TestAnIdleClusterKeepsTheLastReadyThatDidSomething(t *testing.T) {
 		}
 		keeps := func() {
 			t.Helper()
-			s.Shows("then only heartbeats", "✓ done")
+			s.Shows("✓ now idle")
 			if got, want := s.M.Frame().ShownReady(), s.M.Viewer.Step(take).NewReady(); got != want {
 				t.Fatalf("%q: the screen has %v, want %v", settings, got, want)
 			}

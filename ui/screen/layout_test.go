@@ -87,7 +87,7 @@ func TestATickKeepsTheLoopTheReadyAndTheTable(t *testing.T) {
 func TestTheKeyOfViewTwoSwitchesBetweenTheTableAndTheLoop(t *testing.T) {
 	s := open(t, 80, 24, "cluster seed=1", "run 20", "put x 1", "next")
 	s.Press("2")
-	s.Shows("   CommittedEntries –", "   Snapshot         –")
+	s.Shows("apply CommittedEntries –", "save+apply Snapshot    –")
 	s.Click("2 the loop")
 	s.Shows("saveWAL(rd)", "Where n3's entries are", "2 shows the table")
 	s.Press("2")

@@ -42,7 +42,7 @@ func TestASnapshotIsSeenWhenItIsTakenSentAndRestored(t *testing.T) {
 	for _, settings := range raftVariants {
 		s := ledByN1(t, settings)
 		s.Do("put x 1", "settle", "snapshot 2")
-		s.Shows(" snapshot at 5 ┛", "n2 wrote its own snapshot at 5", "applied, in a snapshot")
+		s.Shows(" snapshot at 5 ┛", "n2 wrote its own snapshot at 5", "✓ in snapshot")
 		s.Do("crash 2", "restart 2")
 		s.Shows("snapshot 5 restored", "started from the snapshot at 5")
 
@@ -65,7 +65,7 @@ func TestChoosingANodeForAnActionDoesNotPinTheReady(t *testing.T) {
 			t.Errorf("%s runs %q, want a command for n2", keys, s.M.Status.Current().Line)
 		}
 		s.Press("S", "p", "enter", "enter", " ")
-		s.Shows("of n1 · cause: ", "●··")
+		s.Shows("of n1 ── cause: ", "●··")
 	}
 }
 
@@ -75,7 +75,7 @@ func TestAPinNamesTheKeyThatFreesIt(t *testing.T) {
 	s.Press("alt+2", "f1")
 	s.Shows("n2 is pinned; f1 follows the node that acts")
 	s.Press("t", "p", "enter", "enter", "S")
-	s.Shows("━ pinned ┛", "of n2, the last one")
+	s.Shows("━ pinned ┛", " of n2 ─", "✓ done")
 	s.Press("2")
 	s.Shows("of n2 (pinned)")
 	s.Press("f1")

@@ -277,7 +277,7 @@ func TestSettledWorkIsNoNewsOfTheNextTick(t *testing.T) {
 	settled := s.M.Viewer.At()
 	s.Press(".")
 	s.Shows("Tick 17 · election timers", "timer 0→1")
-	s.Shows("Ready #7 of n2, the last one")
+	s.Shows("Ready #7 of n2 ─", "✓ done")
 	s.Lacks("MsgApp commit")
 	s.Lacks("lost")
 	s.Resize(119, 24) // without the last Ready

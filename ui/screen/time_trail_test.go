@@ -158,7 +158,7 @@ func (u *keyUser) checkTickOfReady() {
 func TestTheKeyForTheNextReadyTakesTheOneThatWaits(t *testing.T) {
 	s := afterElection(t, 120, 35)
 	s.Press("T")
-	s.Shows("Ready of n3 · it waits")
+	s.Shows("Ready of n3 ─", " it waits ─")
 	waits := s.M.Viewer.At()
 	s.Press(")")
 	s.Shows("Ready #6 of n3", "n3 has taken a Ready that has only heartbeats")
@@ -177,16 +177,16 @@ func TestTheKeyForTheNextReadyCountsWhatItPasses(t *testing.T) {
 func TestTheEndOfATickHasOnePicture(t *testing.T) {
 	s := afterElection(t, 120, 35)
 	s.Press("..")
-	s.Shows("Ready #7 of n3, the last one")
+	s.Shows("Ready #7 of n3 ─", "✓ done ─")
 	s.Do("run 1 settled")
 	s.Press(",")
-	s.Shows("Ready #7 of n3, the last one")
+	s.Shows("Ready #7 of n3 ─", "✓ done ─")
 }
 
 func TestAReadyOfThePendingWorkNamesItsTick(t *testing.T) {
 	s := afterElection(t, 120, 35)
 	s.Press("p", "enter", "enter", ".", "m", "l", ".")
-	s.Shows("tick 17", ", from tick 16")
+	s.Shows("tick 17", "in tick 16")
 }
 
 func TestOneUndoTakesBackAPutAndTheElectionForIt(t *testing.T) {

@@ -48,7 +48,7 @@ func TestTheMarksOfTheExactReadyTellTheBufferFromTheDisk(t *testing.T) {
 	s.Press("s")
 	s.Shows("○ HardState", "in the buffer")
 	s.Press("c")
-	s.Shows("✗ HardState", "commit index is lost", "✗ Messages", "n1 is down")
+	s.Shows("✗ HardState", "commit index is lost", "✗ Messages", "─ ✗ send ─")
 }
 
 func TestTheExactReadyMarksASnapshotAndAnAnsweredRead(t *testing.T) {

@@ -110,7 +110,7 @@ func TestALongCaptionCoversNeitherANodeNorTheTitleOfTheReady(t *testing.T) {
 		f := s.M.Frame()
 		f.Status, f.NeedsWholeCaption = frame.Status{Note: strings.Repeat("A long text. ", 15) + "Its end.", Explains: explains}, true
 		text := drawInto(f, 80, 24).Render(grid.Plain())
-		if strings.Count(text, "╰─ term 2") != 2 || !regexp.MustCompile(`Its end. *│\n├── Ready #`).MatchString(text) || !strings.Contains(text, "   Snapshot ") {
+		if strings.Count(text, "╰─ term 2") != 2 || !regexp.MustCompile(`Its end. *│\n├── Ready #`).MatchString(text) || !strings.Contains(text, "apply Snapshot ") {
 			t.Errorf("something is covered:\n%s", text)
 		}
 	}

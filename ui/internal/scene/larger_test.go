@@ -15,32 +15,25 @@ import (
 )
 
 var (
-	// setField matches the name and the content of a field that is set, or of its further rows.
-	setField = regexp.MustCompile(`(?m)^(   (?:\w+State|\w*Entries|Messages|Responses|Snapshot|ReadStates| ) +)([^ –].*)`)
-	// otherField matches the content of a field that shares the row of an empty Snapshot.
-	otherField = regexp.MustCompile(`│ also (?:SoftState|Responses|ReadStates)  ([^│\n]*)`)
-	// shortestArrow matches the row of a value that needs all room up to its destination, and can have pushed that.
-	shortestArrow = regexp.MustCompile(`^   (?:HardState|Messages|Responses|Snapshot) .* [●·─━][▷▶] [^M]`)
+	// setField matches the verb, the name and the value of one of the five parts, if it is set.
+	setField      = regexp.MustCompile(`(?m)^( +(?:save|send|apply|save\+apply) +(?:HardState|\w*Entries|Messages|Snapshot) +)([^ –].*)`)
 	letterOrDigit = regexp.MustCompile(`\w`)
 )
 
 // measureReady returns the box of the Ready, and the number of letters and digits in its values. It fails unless the values
-// stand in one column, and the destinations of all that leave room for it in another.
+// stand in one column, and the destinations in another.
 func measureReady(t *testing.T, f *frame.Frame, w, h int) (box string, amount int) {
 	t.Helper()
 	box = strings.Join(rowsOf(drawInto(f, w, h), Layout(f, w, h).Panes[frame.FieldsPane]), "\n")
 	values, destinations := map[int]bool{}, map[int]bool{}
 	for _, field := range setField.FindAllStringSubmatch(box, -1) {
 		values[len(field[1])] = true
-		if head := strings.IndexAny(field[0], "▷▶"); head >= 0 && !shortestArrow.MatchString(field[0]) {
+		if head := strings.IndexAny(field[0], "▷▶"); head >= 0 {
 			destinations[grid.Width(field[0][:head])] = true
 		}
 		amount += len(letterOrDigit.FindAllString(field[2], -1))
 	}
-	for _, other := range otherField.FindAllStringSubmatch(box, -1) {
-		amount += len(letterOrDigit.FindAllString(other[1], -1))
-	}
-	if amount == 0 || len(values) > 1 || len(destinations) > 1 {
+	if !strings.Contains(box, "apply") || len(values) > 1 || len(destinations) > 1 {
 		t.Fatalf("at %dx%d, values begin in the columns %v, and arrows end in %v:\n%s", w, h, values, destinations, box)
 	}
 	return box, amount

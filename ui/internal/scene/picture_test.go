@@ -75,16 +75,14 @@ func rowsOfOldCause(f *frame.Frame) int {
 // TestThePictureKeepsItsPlaces draws each step of runs with delays and losses. Each message can be selected or is counted. It
 // scrolls upwards, unless the cause of the Ready returns above it. The parts of the Ready keep their rows.
 func TestThePictureKeepsItsPlaces(t *testing.T) {
-	takesARow := regexp.MustCompile(`\n│   SoftState |\n│   Messages .*\n│ {20}\S`)
 	for seed := range 3 {
 		f := frametest.Of(t, frame.ClusterPage, fmt.Sprintf("cluster seed=%d nodes=%d heartbeat=4", seed, 2+seed), "link all delay=0..1 loss=10%",
 			"until leader != 0", "put x 1", "run 6", "isolate 1", "run 6")
 		rows, arrows := map[uint64]int{}, 0
 		for f.At = 0; f.At <= f.Newest; f.At++ {
 			screen := smallest(f)
-			for i, part := range []string{"HardState", "Entries", "Messages", "CommittedEntries", "Snapshot"} {
-				// Only a SoftState, or a further line of the messages, can take the row of an empty part.
-				if !strings.HasPrefix(strings.Split(screen, "\n")[17+i], "│   "+part) && (i < 3 || !takesARow.MatchString(screen)) {
+			for i, part := range []string{"save  HardState", "save  Entries", "send  Messages", "apply CommittedEntries", "save+apply Snapshot"} {
+				if !strings.HasPrefix(strings.Split(screen, "\n")[17+i], "│  "+part) {
 					t.Fatalf("%s has moved:\n%s", part, screen)
 				}
 			}
@@ -111,13 +109,14 @@ func TestThePictureKeepsItsPlaces(t *testing.T) {
 func TestEachPartReachesItsDestinationInItsStage(t *testing.T) {
 	f := frametest.Of(t, frame.ClusterPage, append(frametest.SendingSnapshot(), "settle")...)
 	arrivals := map[string]view.Stage{
-		"HardState .*━▶ WAL": view.SaveWAL, " Entries .*━▶ WAL ✓ on disk": view.SaveWAL, "━▶ MemoryStorage": view.AppendStorage,
+		"HardState .*━▶ WAL": view.SaveWAL, " Entries .*━▶ WAL +✓ on disk": view.SaveWAL, "━▶ MemoryStorage": view.AppendStorage,
 		"Messages .*━▶ network": view.Send, "CommittedEntries .*━▶ kv": view.Publish,
 		"Snapshot .*━▶ file": view.SaveSnapshot, "Snapshot .*━▶ kv": view.ApplySnapshot,
 	}
 	var screens []string
 	for f.At = 0; f.At <= f.Newest; f.At++ {
-		screens = append(screens, smallest(f))
+		frametest.Select(f, max(f.Step(f.At).Node, 1))
+		screens = append(screens, drawInto(f, 119, 24).Render(grid.Plain())) // it has the second destinations
 	}
 	for pattern, stage := range arrivals {
 		arrives := regexp.MustCompile(pattern).MatchString
@@ -185,7 +184,7 @@ func TestAnOwnLoopShowsItsFile(t *testing.T) {
 		t.Fatal(err)
 	}
 	for stages, patterns := range map[string][]string{
-		"stage 3 3": {"── mine.go", `✓ n.Send\(rd.Messages\[:1`, `▶ n.Send\(rd.Messages\[1:`, "·▶ network", "HardState .*✗ WAL incomplete", "Entries .*▶ WAL ✓ on disk"},
+		"stage 3 3": {"── mine.go", `✓ n.Send\(rd.Messages\[:1`, `▶ n.Send\(rd.Messages\[1:`, "·▶ network", "HardState .*✗ WAL +incomplete", "Entries .*▶ WAL +✓ on disk"},
 		"stage 3 4": {`✓ n.Send\(rd.Messages\[1:`, `▶ n.Advance`, "▶ network"},
 	} {
 		f := ledByN3(t, "put x 1", "ready 3", "settle 1", "deliver 1->3", "put y 2", "loop 3 mine.go", stages)
@@ -210,7 +209,7 @@ func TestATallStatusHidesNoPartThatIsSet(t *testing.T) {
 				if rows > 2 {
 					end = `word ?… +press " for the rest`
 				}
-				column(t, smallest(f), "(?s)"+end+".*   Snapshot ")
+				column(t, smallest(f), "(?s)"+end+".*apply Snapshot ")
 			}
 			f.Status.Explains = false
 			column(t, smallest(f), `(?s)HardState +term.*Entries +(1/\S+ )?add n1.*CommittedEntries (1/\S+ )?add n1`)
@@ -227,7 +226,8 @@ func TestACrashLeavesWhatWasAppliedInTheLog(t *testing.T) {
 	f := ledByN3(t, "put x 1", "settle", "crash 2")
 	f.Page = frame.ReadyPage
 	frametest.Select(f, 2)
-	column(t, drawInto(f, 80, 24).Render(grid.Plain()), "▶ kv ✓ still in the log")
+	column(t, drawInto(f, 80, 24).Render(grid.Plain()), "▶ kv +✓ still in log │")
+	column(t, drawInto(f, 120, 35).Render(grid.Plain()), "▶ kv +✓ still in the log ")
 }
 
 func TestHiddenKeysAndOperationsHaveAMark(t *testing.T) {

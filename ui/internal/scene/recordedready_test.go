@@ -21,7 +21,7 @@ func TestTheBoxOfARecordingHasChangesAndAnswers(t *testing.T) {
 	for f.At = range f.Newest {
 		if s := f.Step(f.At); s.NewReady() != nil {
 			frametest.Select(f, s.Node)
-			screens += drawInto(f, 60, 12).Render(grid.Plain())
+			screens += drawInto(f, 60, 12).Render(grid.Plain()) + drawInto(f, 120, 45).Render(grid.Plain())
 		}
 	}
 	for _, want := range []string{"SoftState +candidate→leader", "MsgVoteResp → .* ✓ granted", `MsgApp → .* with \d`} {

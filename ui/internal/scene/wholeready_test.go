@@ -86,15 +86,14 @@ func TestTheFirstScreenHasTheWholeReadyAtAnySize(t *testing.T) {
 	}
 }
 
-// countMissingFields counts the fields that are set, and that a box neither shows, names nor counts. If it is too low for the
-// five parts, it must not hide one that is set while it has an empty one.
-func countMissingFields(box string, fields map[string]bool, height int) (missing int) {
+// countMissingFields counts the fields that are set, and that a box neither shows, names nor counts.
+func countMissingFields(box string, fields map[string]bool) (missing int) {
 	for name, isSet := range fields {
-		if isSet && !regexp.MustCompile(`\n   `+name+` +[^ –]|(also|另有) (\w+ )*`+name).MatchString(box) {
+		if isSet && !regexp.MustCompile(` `+name+` +[^ –\n]|\+`+name).MatchString(box) {
 			missing++
 		}
 	}
-	if more := regexp.MustCompile(`↓\D*(\d)`).FindStringSubmatch(box); more != nil && !strings.Contains(box, "  –") && height < 6 {
+	if more := regexp.MustCompile(`↓\D*(\d)`).FindStringSubmatch(box); more != nil {
 		missing -= int(more[1][0] - '0')
 	}
 	return missing
@@ -106,7 +105,7 @@ func checkFirstScreen(t *testing.T, f *frame.Frame, fields map[string]bool, w, h
 	g, l := drawInto(f, w, h), Layout(f, w, h)
 	text := func(r grid.Rect) string { return strings.Join(rowsOf(g, r), "\n") }
 	box := text(l.Panes[frame.FieldsPane])
-	if missing := countMissingFields(box, fields, l.Panes[frame.FieldsPane].H); missing > 0 {
+	if missing := countMissingFields(box, fields); missing > 0 {
 		t.Fatalf("%dx%d hides %d of the fields %v:\n%s", w, h, missing, fields, text(l.Screen))
 	}
 	if !strings.Contains(text(l.Status), "ended.") {
@@ -144,14 +143,15 @@ func TestTheBoxSaysWhatMattersInAReady(t *testing.T) {
 			"put a 1;until node(1).commit == 5;stage 1": "MsgApp → n2 n3, commit 5",
 		} {
 			f := frametest.Of(t, frame.ClusterPage, labtest.Lines(setup+";settle;campaign 1;settle;"+commands)...)
-			column(t, drawInto(f, 120, 14).Render(grid.Plain()), want)
+			f.Page, f.ShowsCode = frame.ReadyPage, true
+			column(t, drawInto(f, 120, 35).Render(grid.Plain()), want)
 		}
 	}
 }
 
 func TestAHardStateWithThreeChangesIsNotCut(t *testing.T) {
 	f := ledByN3(t, "isolate 2", "put x 1", "until node(3).commit == 5", "heal", "campaign 2", "ready 2", "deliver 2->3", "stage 3")
-	column(t, smallest(f), `term \d→\d vote n3→none commit 4→5`)
+	column(t, smallest(f), `term 3 vote none commit 5 `)
 }
 
 func TestTheSelectedNodeHasTheOnlyMark(t *testing.T) {

@@ -3,6 +3,7 @@ package truth
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -26,7 +27,7 @@ func speakOfKeptReady(m *moment, id view.NodeID) {
 	if f.Ready == nil || !m.v.Node(id).Up {
 		return
 	}
-	judgeTitle(m, f, ", then ")
+	judgeTitle(m, f, "✓ done, then ", "✓ now idle")
 }
 
 // speakOfReadyOfTick is speakOfKeptReady for the Ready that the screen shows after a whole tick.
@@ -35,16 +36,16 @@ func speakOfReadyOfTick(m *moment, id view.NodeID) {
 	steps := subject.Steps{Lab: m.lab, Kept: m.lab.Kept(), Summary: m.past, At: m.at, Tick: ticksummary.At(m.lab.Kept(), m.at)}
 	if about := (subject.Situation{Steps: steps, Choice: subject.Choice{Framed: id}}).Subject(); about.IsOfTick {
 		about.Show(f)
-		judgeTitle(m, f, "✓ done in ")
+		judgeTitle(m, f, "✓ done in ", "✓ in tick")
 	}
 }
 
-// judgeTitle draws the Ready of a frame, and judges the texts that begin with a prefix.
-func judgeTitle(m *moment, f *frame.Frame, prefix string) {
+// judgeTitle draws the Ready of a frame, and judges the texts that begin with one of some prefixes.
+func judgeTitle(m *moment, f *frame.Frame, prefixes ...string) {
 	id, title := f.ReadyNode(), m.rewound(m.at)
 	title.heard = func(all []*statement) {
 		for _, s := range all {
-			if strings.HasPrefix(s.format, prefix) {
+			if slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(s.format, prefix) }) {
 				m.heard([]*statement{s})
 			}
 		}

@@ -108,7 +108,7 @@ func nameOfFixedItem(area frame.HitArea) string {
 	switch item := area.Item; {
 	case item.Kind == frame.Node:
 		return fmt.Sprintf("%v in the pane %q", item.Node, area.Pane)
-	case item.Kind == frame.ReadyField && item.Number == 0:
+	case item.Kind == frame.ReadyField && !strings.ContainsAny(item.Name, "[."):
 		return fmt.Sprintf("the field %q in the pane %q", item.Name, area.Pane)
 	}
 	return ""

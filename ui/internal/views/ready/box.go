@@ -250,6 +250,9 @@ func (d *field) drawWay(f *frame.Frame, c grid.Canvas, x int, at cell) {
 		first.draw(f, c, x, at.target)
 		return
 	}
+	if d.outcome.style == paint.Warn && at.isBrief { // its words matter more than a long name
+		first.to = shortTarget(first.to, targetWidth-1)
+	}
 	x, isMoving := first.draw(f, c, x, at.target)
 	if !isMoving {
 		from := max(x+1, at.outcome)

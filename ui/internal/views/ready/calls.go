@@ -110,8 +110,8 @@ func (v codeView) addStages(l *listing) {
 	for i := range l.rows {
 		r := &l.rows[i]
 		r.stage = stageOf(r)
-		isSwitchedOff := r.isFaint && v.EditedLoop != nil
-		if r.stage == view.NoStage || r.stage == previous || isSwitchedOff {
+		isSkipped := r.hasMark && r.state == skipped || r.isFaint && v.EditedLoop != nil
+		if r.stage == view.NoStage || r.stage == previous || isSkipped {
 			continue
 		}
 		previous = r.stage

@@ -64,8 +64,8 @@ type exactLine struct {
 	isFirst bool
 	x       int
 	text    []paint.Piece
-	// hasGloss is set for the line with the row's gloss. isHeading is set for the name of a field above its items.
-	hasGloss, isHeading bool
+	// hasGloss is set for the line with the row's gloss.
+	hasGloss bool
 }
 
 // exactPage is a Ready in the lines of a pane.
@@ -225,15 +225,23 @@ func (v exactView) breakRows(rows exact.Rows, width int) *exactPage {
 		}
 	}
 	for i := range rows {
-		if rows[i].Depth == 0 {
-			continue
+		r := &rows[i]
+		if r.Depth == 1 {
+			r.Label = labelWithField(r)
 		}
-		if rows[i-1].Depth == 0 {
-			page.lines = append(page.lines, exactLine{row: i - 1, isHeading: true})
+		if r.Depth > 0 {
+			page.addRow(i, v.Say(r.Note), grid.WidthUpTo(v.Say(r.Gloss), width))
 		}
-		page.addRow(i, v.Say(rows[i].Note), grid.WidthUpTo(v.Say(rows[i].Gloss), width))
 	}
 	return page
+}
+
+// labelWithField returns the label of an item behind the name of its field, as Go writes it: "Entries[0]".
+func labelWithField(r *exact.Row) string {
+	if r.Label == "" || r.Label[0] == '[' {
+		return string(r.Part) + r.Label
+	}
+	return string(r.Part) + "." + r.Label
 }
 
 // addField adds the line of one of the Ready's own fields. It has the same place in each Ready, so a long value takes no further
@@ -289,10 +297,12 @@ func (p *exactPage) addRow(i int, note string, gloss int) {
 
 // roomOf returns the width for the names and the values of a row.
 func (p *exactPage) roomOf(r *exact.Row, gloss int) int {
-	usual := p.glossX - exactIndent - 1
+	usual, beforeGloss := p.glossX-exactIndent-1, p.width-exactIndent-gloss-2
 	switch canShift := p.glossX+maxGlossShift+gloss < p.width; {
 	case p.glossX == 0:
 		return p.width - exactIndent - 1
+	case r.Depth == 1 && len(r.Lines(beforeGloss)) == 1: // its label is long
+		return beforeGloss
 	case canShift && len(r.Lines(usual+maxGlossShift)) == 1:
 		return usual + maxGlossShift
 	}
@@ -356,18 +366,15 @@ func (v exactView) drawExactLine(c grid.Canvas, page *exactPage, l *exactLine, m
 	if m.isInsideNext || m.isNext && !l.isFirst {
 		c.Text(1, 0, paint.Accent, "│")
 	}
-	if l.isHeading {
-		x := c.Text(exactIndent, 0, paint.Dim, r.Label) + 1
-		c.Repeat(x, 0, c.W()-x-1, paint.Faint, '╌')
-		return
-	}
 	if l.isFirst {
 		label := paint.Dim
 		switch {
 		case m.isNext:
 			label = paint.AccentStrong
 		case r.Depth == 0 && !r.IsEmpty():
-			label = paint.Title
+			label = paint.Strong
+		case r.Depth == 1:
+			label = paint.Text
 		}
 		paint.Write(c, 1, 0, exactIndent, m.sign)
 		c.Within(exactIndent+r.LabelColumn(), 0, c.W()-exactIndent-r.LabelColumn(), label, r.Label)

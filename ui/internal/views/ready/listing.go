@@ -6,8 +6,10 @@ import (
 	"slices"
 	"strings"
 
+	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/code/nodecode"
 	"raftviz/ui/paint"
 )
 
@@ -32,6 +34,8 @@ type listing struct {
 	below      []codeRow
 	difference string
 	values     []paint.Piece
+	// calls is the number of the calls that process a Ready, if the first row counts those without room. Else it is 0.
+	calls int
 	// keptRows is the number of rows that a long difference must leave.
 	keptRows int
 	// top is the first visible row of a long listing. keepsTop is set if the foot has a present line that stands above it.
@@ -83,7 +87,11 @@ func (l *listing) firstRow(height int) int {
 	for present >= 0 && present < top && !l.keepsTop {
 		top -= page
 	}
-	for present >= top+max(height-1, 1) && top+height < len(l.rows) {
+	margin := 1 // the rest of a program's long line
+	if l.isModel {
+		margin = 0
+	}
+	for present >= top+max(height-margin, 1) && top+height < len(l.rows) {
 		top += page
 	}
 	if l.markedRows > 0 {
@@ -95,7 +103,8 @@ func (l *listing) firstRow(height int) int {
 // leastRows is the number of rows of code that the notes and the foot leave.
 const leastRows = 4
 
-// drawAround draws the notes and the foot, and returns the part between them. The code begins in column x.
+// drawAround draws the notes and the foot, and returns the part between them. The code begins in column x. A difference
+// without room in the foot covers rows, because the marks would say something false without it.
 func (l *listing) drawAround(c grid.Canvas, x int) (rest grid.Canvas) {
 	top := 0
 	for _, note := range l.notes {
@@ -103,22 +112,32 @@ func (l *listing) drawAround(c grid.Canvas, x int) (rest grid.Canvas) {
 		if top+len(lines)+min(leastRows, len(l.rows)) > c.H() {
 			break
 		}
-		for _, line := range lines {
-			c.Text(markColumn, top, paint.Dim, line)
-			top++
-		}
+		top = writeLines(c, top, lines)
 	}
 	difference := grid.Wrap(l.difference, c.W()-markColumn-1)
 	if l.difference == "" || len(difference)+l.keptRows > c.H()-top {
 		difference = nil
 	}
 	foot := min(l.footRows, max(c.H()-top-min(leastRows, len(l.rows)), 0))
-	if difference != nil || slices.ContainsFunc(l.below, isPresent) { // without the difference, the marks would say something false
-		foot = max(foot, len(difference)+min(len(slices.DeleteFunc(slices.Clone(l.below), func(r codeRow) bool { return !r.isPresent })), 1))
+	needed := len(difference)
+	if slices.ContainsFunc(l.below, isPresent) {
+		needed++
 	}
-	height := max(min(len(l.rows), c.H()-top-foot), 0)
+	if coversPresent := l.find(isPresent)-l.top >= c.H()-top-needed; needed > foot && coversPresent { // it covers the first rows instead
+		top, l.top, needed = writeLines(c, top, difference), l.top+len(difference), needed-len(difference)
+		difference = nil
+	}
+	height := max(min(len(l.rows), c.H()-top-max(foot, needed)), 0)
 	l.drawFoot(c.Sub(grid.Rect{Y: top + height, W: c.W(), H: c.H() - top - height}), x, difference)
 	return c.Sub(grid.Rect{Y: top, W: c.W(), H: height})
+}
+
+// writeLines writes the lines of a note from row y on, and returns the row after them.
+func writeLines(c grid.Canvas, y int, lines []string) int {
+	for i, line := range lines {
+		c.Text(markColumn, y+i, paint.Dim, line)
+	}
+	return y + len(lines)
 }
 
 // headedFoot is the least height of a foot that has a heading while it is empty.
@@ -142,9 +161,7 @@ func (l *listing) drawFoot(c grid.Canvas, x int, difference []string) {
 	if hidden := len(l.below) - len(below); hidden > 0 && len(below) > 0 {
 		c.Right(c.W()-1, len(below)-1, paint.Dim, fmt.Sprint(" +", hidden))
 	}
-	for y, line := range difference {
-		c.Text(markColumn, len(below)+y, paint.Dim, line)
-	}
+	writeLines(c, len(below), difference)
 	paint.Paragraph(c, markColumn+2, 0, c.W()-1, c.H(), l.values...)
 }
 
@@ -161,6 +178,27 @@ func nameFunctions(rows []codeRow, withFiles bool) string {
 	return strings.Join(slices.Compact(names), ", ")
 }
 
+// countHiddenCalls writes beside the first visible row without a remark how many calls of the loop are out of sight.
+func (l *listing) countHiddenCalls(f *frame.Frame, visible []codeRow) {
+	sites, hidden := nodecode.Find(), l.calls
+	for _, r := range slices.Concat(visible, l.below) {
+		if sites.Take < r.line && r.line <= sites.Stages[view.Advance] {
+			hidden--
+		}
+	}
+	if hidden <= 0 {
+		return
+	}
+	count := f.Plural(hidden, "+1 call", "+%d calls")
+	hasRoom := func(r codeRow) bool {
+		return r.remark == "" && r.note == "" && r.width(l.shift)+1+grid.Width(count) <= l.width
+	}
+	if i := slices.IndexFunc(visible, hasRoom); i >= 0 {
+		visible[i].remark = count
+		visible[i].showsStage = visible[i].showsStage && visible[i].width(l.shift)+grid.Width(count)+len(visible[i].stage.String())+1 < l.width
+	}
+}
+
 // draw draws the listing below the title of its pane. decorate adds to a row what depends on the user's selection.
 func (l *listing) draw(f *frame.Frame, c grid.Canvas, x int, decorate func(row grid.Canvas, r codeRow)) {
 	c = l.drawAround(c, x)
@@ -170,11 +208,12 @@ func (l *listing) draw(f *frame.Frame, c grid.Canvas, x int, decorate func(row g
 		}
 		return frame.Item{Kind: frame.Code, Step: f.At, Name: cmp.Or(r.file, l.file), Number: uint64(r.number)}
 	}
-	cursor := f.Cursors[frame.SourcePane]
+	cursor, top := f.Cursors[frame.SourcePane], max(min(l.firstRow(c.H()), len(l.rows)-c.H()), 0)
+	l.countHiddenCalls(f, l.rows[top:min(top+c.H(), len(l.rows))])
 	f.List(c, frame.List{
 		Pane: frame.SourcePane, Len: len(l.rows), Item: func(i int) frame.Item { return item(l.rows[i]) },
 		Chosen: l.find(func(r codeRow) bool { return cursor.Kind == frame.Code && item(r) == cursor }),
-		Near:   l.firstRow(c.H()) + c.H()/3, // a list has a third of its rows above this one
+		Near:   top + c.H()/3, // a list has a third of its rows above this one
 		Draw: func(row grid.Canvas, i int) {
 			r := l.rows[i]
 			if r.showsStage {

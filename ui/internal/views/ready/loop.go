@@ -186,6 +186,9 @@ func (p *smallNode) addLoop(l *listing) {
 	p.addOutside(l)
 	room := l.height - l.rowsAbove()
 	l.footRows, l.footTitle = footRows(room, len(l.rows)), p.T("outside the loop")
+	if p.isOverview() && p.Lesson == nil { // the picture shows the clients and the messages
+		l.footRows, l.below = 0, nil
+	}
 	if len(l.rows)+l.footRows > room {
 		l.rows = slices.DeleteFunc(l.rows, func(r codeRow) bool { return strings.TrimSpace(r.text) == "}" })
 	}
@@ -198,9 +201,6 @@ func (p *smallNode) addLoop(l *listing) {
 	}
 	p.fitLoop(l, room-l.footRows)
 	l.alignLeft()
-	if l.footRows == 0 && !p.hasSelectedLine() {
-		l.coverFirstRow()
-	}
 }
 
 // loopOfCode returns the loop of the shown Ready, or while the node waits for a Ready the loop for that one. A loop

@@ -28,6 +28,10 @@ func (p *smallNode) fitLoop(l *listing, rows int) {
 	if p.hasSelectedLine() {
 		return
 	}
+	l.calls = readyLines - 1
+	if p.LessonDetail.HasLoop() && l.difference != "" { // on a slide, it covers no call
+		rows -= max(len(grid.Wrap(l.difference, l.width))-l.footRows, 0)
+	}
 	present := l.find(isPresent)
 	if 0 <= present && present < l.top {
 		l.keepsTop = true
@@ -45,19 +49,9 @@ func (l *listing) addBelow(r codeRow) {
 	l.below = slices.Insert(l.below, 0, r)
 }
 
-// coverFirstRow shows the present line in the place of the one that takes a Ready, in a pane without a foot.
-func (l *listing) coverFirstRow() {
-	present := slices.IndexFunc(l.below, isPresent)
-	if present >= 0 && l.rows[l.top].line == nodecode.Find().Take {
-		r := l.below[present]
-		r.text, r.file = strings.Repeat("\t", indentation(l.rows[l.top].text)/levelWidth)+r.text, r.line.File()
-		l.rows[l.top], l.below = r, nil
-	}
-}
-
-// dropRareCalls removes calls until the loop has so many rows. The last row counts them.
+// dropRareCalls removes calls until the loop has so many rows.
 func (p *smallNode) dropRareCalls(l *listing, rows int) {
-	of, dropped := p.Stages, 0
+	of := p.Stages
 	lines := []nodecode.Line{of[view.TriggerSnapshot], p.AnswerReads, of[view.ApplySnapshot], of[view.SaveSnapshot]}
 	if p.LessonDetail.HasLoop() {
 		l.dropLongRemarks()
@@ -70,14 +64,10 @@ func (p *smallNode) dropRareCalls(l *listing, rows int) {
 		}
 		if l.rows[i].isPresent && line != p.Take {
 			l.addBelow(l.rows[i])
-		} else if line != p.Take {
-			dropped++
 		}
 		l.rows = slices.Delete(l.rows, i, i+1)
 	}
-	if last := &l.rows[len(l.rows)-1]; dropped > 0 && last.remark == "" && last.note == "" {
-		last.remark = p.Plural(dropped, "+1 call", "+%d calls")
-	}
+
 }
 
 // dropLongRemarks removes the remarks that would cut their calls.

@@ -158,16 +158,15 @@ func (v titleMaker) progress(room int) []paint.Piece {
 
 // doneStatus is status for a Ready that a running node has processed.
 func (v titleMaker) doneStatus(room int) []paint.Piece {
-	remark := ""
 	switch {
 	case v.IsReadyOfTick:
 		return paint.CellOf(paint.Good, grid.Fit(room, v.F("✓ done in tick %d", v.Ready[0].Tick), v.F("✓ in tick %d", v.Ready[0].Tick), "✓"))
 	case v.KeepsReady:
-		remark = v.T(", then only heartbeats")
+		return paint.CellOf(paint.Good, grid.Fit(room, v.T("✓ done, then only heartbeats"), v.T("✓ now idle")))
 	case v.node.ReadyWaiting:
 		return paint.CellOf(paint.Accent, grid.Fit(room, v.T("✓ done, the next Ready waits"), v.T("✓ next waits")))
 	}
-	return paint.Fitting(room, paint.CellOf(paint.Good, v.T("✓ done")), paint.CellOf(paint.Dim, remark))
+	return paint.CellOf(paint.Good, v.T("✓ done"))
 }
 
 // none returns why there is no Ready to show.
