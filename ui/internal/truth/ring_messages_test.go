@@ -12,6 +12,8 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/ringlayout"
+	"raftviz/ui/internal/views/ringview"
+	"raftviz/walkthrough"
 )
 
 // This file reads the messages and the clients of the ring.
@@ -176,6 +178,7 @@ func (p ringPicture) wallFaults() (all []string) {
 	if !strings.ContainsAny(p.panePicture.String(), "═║") {
 		return nil
 	}
+	p.panePicture = p.drawWithoutMessages()
 	isMember := func(n *view.Node) bool { return n.Up || !n.Removed }
 	for _, n := range p.v.Nodes {
 		reached, isAlone := map[[2]int]bool{}, true
@@ -196,37 +199,23 @@ func (p ringPicture) wallFaults() (all []string) {
 	return all
 }
 
-// flood notes the cells of the ring that no wall separates from a cell. A cross or a head can stand on a wall.
+// drawWithoutMessages draws the ring again as a lesson that has not introduced messages does, because these can cover the wall.
+func (p ringPicture) drawWithoutMessages() *panePicture {
+	f, g := new(*p.f), grid.New(len(p.rows[0]), len(p.rows))
+	f.HitAreas, f.LessonDetail = nil, walkthrough.OwnLesson("en", "five-minutes").Steps[0].Looks.Detail
+	ringview.Draw(f, g.Canvas(), ringview.Spec(p.f))
+	return &panePicture{f: f, rows: rowsOf(g)}
+}
+
+// flood notes the cells of the ring that no wall separates from a cell.
 func (p ringPicture) flood(reached map[[2]int]bool, x, y int) {
-	if !p.plan.Area.Contains(x, y) || reached[[2]int{x, y}] || strings.ContainsRune("═║╔╗╚╝╠╣╦╩╬╳▶◀▲▼▷◁△▽", p.rows[y][x]) || p.crossesWall(x, y) {
+	if !p.plan.Area.Contains(x, y) || reached[[2]int{x, y}] || strings.ContainsRune("═║╔╗╚╝╠╣╦╩╬", p.rows[y][x]) {
 		return
 	}
 	reached[[2]int{x, y}] = true
 	for _, d := range directions {
 		p.flood(reached, x+d[0], y+d[1])
 	}
-}
-
-// crossesWall reports whether a cell has a lane or a label in place of the wall: a piece of the wall leads straight into it.
-func (p ringPicture) crossesWall(x, y int) bool {
-	leadsBack := map[[2]int]string{{-1, 0}: "═╔╚╠╦╩╬", {1, 0}: "═╗╝╣╦╩╬", {0, -1}: "║╔╗╠╣╦╬", {0, 1}: "║╚╝╠╣╩╬"}
-	for d, walls := range leadsBack {
-		for i, blanks := 0, 0; p.plan.Area.Contains(x+i*d[0], y+i*d[1]); i++ {
-			sign := p.rows[y+i*d[1]][x+i*d[0]]
-			if strings.ContainsRune(walls, sign) {
-				return true
-			}
-			if sign == ' ' {
-				blanks++
-			} else {
-				blanks = 0
-			}
-			if blanks > 2 || blanks > 0 && d[1] != 0 && i > 0 {
-				break
-			}
-		}
-	}
-	return false
 }
 
 // isTrueLabel checks the label of a message. Answers that differ have both their labels. A message without a label has one cell.

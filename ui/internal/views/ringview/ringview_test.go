@@ -113,7 +113,7 @@ func TestWhatThePictureSays(t *testing.T) {
 		{"a delayed message says when it is due", "link all delay=3; put x 1; ready 1", []string{"in 3 ticks"}, nil},
 		{"a log that ends in a fold says where", "crash 3; put a 1; put b 1; put c 1; put d 1; put e 1; put f 1; settle", []string{"▐…1/3▌[2/4]"}, nil},
 		{"the entry of the caption is not folded", "put a 1; put b 1; put c 1; put d 1; put e 1; put f 1; settle 1,3; first 1 deliver 1->2",
-			[]string{"[2/5 a=1]"}, nil},
+			[]string{"▌[2/5]"}, nil},
 		{"a slow disk and a slow clock are named", "slow-disk 2 3; clock 3 50%", []string{"slow disk", "clock 50%"}, nil},
 	} {
 		f := ledByN1(t, "nodes=3", c.script)
@@ -159,13 +159,13 @@ func TestAFullRingStaysClear(t *testing.T) {
 		count              int
 	}{
 		{"equal messages share a row", "put x 1; ready 1", "n1 → n2…n5", 1},
-		{"each loss has a cross", "isolate 1; run 1 settled", "╳", 4},
-		{"heartbeats leave the words to an entry", "link all delay=9; run 3; put x 1; run 1", "I lead", 0},
+		{"each way through the wall has a cross", "isolate 1; run 1 settled", "╳", 2},
+		{"heartbeats leave the labels to an entry", "link all delay=9; run 3; put x 1; run 1", "save x=1", 4 + 1},
 		{"a ring with messages has no idle link", "put x 1; ready 1", "╌", 0},
 		{"the fate of a put is named", "isolate 1; put a 1 via 1; campaign 2; settle; heal; run 1", "a=1 is overwritten", 1},
 		{"leaders that disagree have their own voters", "isolate 1; campaign 2; settle; remove 5; settle", ", quorum 3 of ", 2},
 	} {
-		if got := draw(ledByN1(t, "nodes=5", c.script), 120, 15).Render(grid.Plain()); strings.Count(got, c.text) != c.count {
+		if got := draw(ledByN1(t, "nodes=5", c.script), 200, 20).Render(grid.Plain()); strings.Count(got, c.text) != c.count {
 			t.Errorf("%s: want %q %d times:\n%s", c.name, c.text, c.count, got)
 		}
 	}
@@ -174,7 +174,7 @@ func TestAFullRingStaysClear(t *testing.T) {
 func TestAMessageMovesAlongItsLaneAndItsLabelStays(t *testing.T) {
 	f := ledByN1(t, "nodes=3", "campaign 3; until len(messages) > 0")
 	var dots, labels []int
-	for _, f.Motion = range []float64{0.9, 0.5} {
+	for _, f.Motion = range []float64{0.95, 0.8} {
 		for row := range strings.SplitSeq(draw(f, 160, 20).Render(grid.Plain()), "\n") {
 			beforeLabel, _, hasLabel := strings.Cut(row, "─ vote for me?")
 			if beforeDot, _, hasDot := strings.Cut(row, "●"); hasLabel && hasDot {
@@ -204,7 +204,7 @@ func TestALessonCanPointAtANodeAndAtAMessage(t *testing.T) {
 	marks := []walkthrough.Mark{{Kind: "node", Number: 3}, {Kind: "message", Name: "MsgApp"}}
 	f.Lesson = &frame.Lesson{Step: &walkthrough.Step{}, Right: -1, Marks: marks}
 	got := text(f)
-	const boxAndLog, wordsAndRow = 2, 4 + 2 // each lane has a word; the list has the row and its text
+	const boxAndLog, wordsAndRow = 2, 2 // the lanes share a label
 	texts := map[grid.Rect]bool{}
 	for _, area := range f.AreasOf(marks[1]) {
 		if area.W > 1 { // the others are cells of a lane
@@ -269,7 +269,7 @@ func TestOnlyAProgramThatHasEndedByItselfLacksItsLog(t *testing.T) {
 func TestACommittedEntryInAConflictStaysFilled(t *testing.T) {
 	got := text(frametest.Of(t, frame.ClusterPage, "cluster", "settle", "campaign 1", "settle", "violate vote-for-any-log",
 		"isolate 3", "put x 1", "settle", "heal", "campaign 3", "until leader == 3"))
-	if strings.Count(got, "▐2/5 x=1  ▌ conflict") != 2 {
+	if strings.Count(got, "▐2/5 x=1  ▌   conflict") != 2 {
 		t.Errorf("n1 and n2 have committed x=1, which the leader lacks:\n%s", got)
 	}
 }

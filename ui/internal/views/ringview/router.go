@@ -214,7 +214,7 @@ func (r *router) addSigns(group []arrow) {
 		if a.isQuiet {
 			style = paint.Faint
 		}
-		isSlow := a.isFlying() && a.Due != view.OnWire && a.Due > a.Sent+1
+		isSlow := a.isFlying() && a.Due != view.OnWire && a.Due > a.Sent+1 && !r.ring.HasHub() // the dots of a hub would stand on one line
 		if a.at != a.end || isSlow {
 			r.out.signs = slices.Insert(r.out.signs, 0, label{paint.In(style, "●"), a.Cells[a.at].Rect()}) // it covers no head
 		}
