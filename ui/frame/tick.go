@@ -3,7 +3,7 @@ package frame
 import "raftviz/ui/grid"
 
 // placeTick changes the places of view 1 for a user who goes by ticks. The Readies of the tick take the place of the table of
-// Readies, or else that of the Ready.
+// Readies, or else that of the timers if it is wide enough, or else that of the Ready.
 func (l *Layout) placeTick(s *Screen, p plan) {
 	isAboutTimers := s.Lesson > 0 && (s.LessonDetail.HasTicks() || !s.LessonDetail.HasReady())
 	switch {
@@ -13,12 +13,13 @@ func (l *Layout) placeTick(s *Screen, p plan) {
 	default:
 		l.tickTable = EventsPane
 	}
-	if p.timers.Empty() || l.tickTable == FieldsPane {
+	areTimersNarrow := p.timers.W < p.ready.W
+	if p.timers.Empty() || l.tickTable == FieldsPane && areTimersNarrow {
 		l.Panes[FieldsPane].H, l.Panes[StagesPane], l.hasStagesInFoot = p.ready.H+p.stages.H, grid.Rect{}, false
 		return
 	}
-	// Both stay where they are, but the keys of FieldsPane go to the timers.
-	l.Panes[FieldsPane], l.Aside = p.timers, p.ready
+	// The Ready stays where it is, but the keys of FieldsPane go to the place of the timers.
+	l.Panes[FieldsPane], l.Aside, l.HasReadyAside = p.timers, p.ready, true
 }
 
 // TickTable returns the pane that has the Readies of the frame's tick, NoPane for none. A filter keeps its own table.
@@ -29,11 +30,24 @@ func (l *Layout) TickTable(f *Frame) Pane {
 	return l.tickTable
 }
 
+// Timers returns the pane of the timers. It is empty if they have none beside the Ready or the tick's table.
+func (l *Layout) Timers() grid.Rect {
+	switch {
+	case !l.HasReadyAside:
+		return l.Aside
+	case l.tickTable == FieldsPane:
+		return grid.Rect{}
+	}
+	return l.Panes[FieldsPane]
+}
+
 // TimerRow returns the lower border of the tick's table, if the timers have no pane of their own. Else it is empty.
 func (l *Layout) TimerRow() grid.Rect {
 	isFree := l.HasFrames && l.Lesson.Empty() && l.Panes[FieldsPane].Bottom() == l.Foot.Y
-	if l.tickTable != FieldsPane || !l.Aside.Empty() || !isFree {
+	if l.tickTable != FieldsPane || !l.Timers().Empty() || !isFree {
 		return grid.Rect{}
 	}
-	return l.Foot
+	row := l.Foot
+	row.W = l.Panes[FieldsPane].W
+	return row
 }

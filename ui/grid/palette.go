@@ -73,8 +73,6 @@ type Palette struct {
 	lineCodes [256]string
 	// marksBlank is set for the styles that can be seen on a blank.
 	marksBlank [256]bool
-	// lacksBraille is set by ForTerminal.
-	lacksBraille bool
 }
 
 // Plain returns a palette that writes no escape codes.
@@ -92,14 +90,6 @@ func NewPalette(look *Look, profile termenv.Profile) *Palette {
 		p.marksBlank[s] = spec.Bg != Color{} || spec.Underline || spec.Invert
 	}
 	return p
-}
-
-// ForTerminal returns the palette for a terminal with that value of TERM. The fonts of the Linux console have neither
-// braille nor the cells of a bar, so it gets ASCII characters for these.
-func (p *Palette) ForTerminal(name string) *Palette {
-	adapted := *p
-	adapted.lacksBraille = name == "linux" || strings.HasPrefix(name, "linux-")
-	return &adapted
 }
 
 // escape returns the code that resets the terminal's style and then sets the spec.
@@ -189,8 +179,6 @@ func (g *Grid) appendRow(b []byte, y int, p *Palette) []byte {
 		switch {
 		case c.r >= firstEmoji: // and all clusters
 			b = append(b, placed(g.sign(c), x, reset == "")...)
-		case p.lacksBraille && (isBraille(c.r) || c.r == '▰' || c.r == '▱'):
-			b = append(b, byte(ascii(c.r)))
 		case c.r >= utf8.RuneSelf:
 			b = utf8.AppendRune(b, c.r)
 		case c.r != 0:

@@ -49,6 +49,7 @@ func showCaption(m *Model, c subject.Caption, advice string) {
 	case c.Topic == subject.Timers:
 		advice = tickAdvice(&m.State)
 	}
+	advice = cmp.Or(adviseElection(&m.State), advice)
 	if advice == HowToStep(&m.State) && c.Unsaid(advice) != "" { // the bottom line has these keys too
 		advice = ""
 	}
@@ -112,6 +113,21 @@ func adviseRestart(m *State) string {
 		return ""
 	}
 	return m.F("Press %s to restart it.", m.Keys.Of(keyaction.Restart))
+}
+
+// adviseElection names the key that shows the election, if the leader has crashed in the shown step and the others can elect one.
+func adviseElection(m *State) string {
+	v, before := m.Viewer.View(), m.Viewer.Step(max(m.Viewer.At()-1, m.Viewer.Oldest())).View
+	old := v.Node(before.Leader())
+	hasJustCrashed := old != nil && old.Down() && !old.Removed && v.Leader() == 0
+	canGoOn := !m.Viewer.Playing() && !m.Viewer.Past() && !m.HasLesson() && whyFixed(m) == ""
+	if !hasJustCrashed || !canGoOn || m.needsRestart() || offer.NeedsHealing(v) {
+		return ""
+	}
+	if m.Viewer.GoesByTicks() {
+		return m.F("Press %s until the election; %s.", m.Keys.Of(keyaction.NextTick), m.HowToRestart())
+	}
+	return m.F("Press %s to see the election; %s.", m.Keys.Of(keyaction.Play), m.HowToRestart())
 }
 
 // whatIdleCanDo names the keys that change an idle cluster.

@@ -44,6 +44,11 @@ func (m *Model) chooseView(p frame.Page) {
 		note := m.Status.Current()
 		note.Explains = false // the user must learn what the key has done
 		m.Status.Show(note)
+		m.ShowView(p)
+		if m.Viewer.Playing() { // the next caption would replace the note at once
+			m.Status.ShowNotice(m.Status.Current().Note)
+		}
+		return
 	}
 	m.ShowView(p)
 }

@@ -98,10 +98,10 @@ func TestArrowsHaveFewerLabelsUntilOneIsSelected(t *testing.T) {
 	s := ledByN1(t, "")
 	s.Do("put x 1", "settle")
 	s.Press("4")
-	s.Shows("App 2/5 x=1 ", "AppResp ✓ up to 5", "MsgApp commit 5", "↑ shows all labels")
+	s.Shows("App 2/5 x=1 ", "MsgAppResp ✓ 5", "MsgApp commit 5", "↑ shows all labels")
 	s.Lacks("after 2/4")
 	s.Press("up")
-	s.Shows("App 2/5 after 2/4")
+	s.Shows("2/5 after 2/4")
 	s.Press("esc")
 	s.Lacks("after 2/4")
 }

@@ -14,6 +14,8 @@ import (
 	"github.com/charmbracelet/x/exp/golden"
 
 	"raftviz/cluster/labtest"
+	"raftviz/cluster/say"
+	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/screen/examples"
 	"raftviz/ui/screen/player"
@@ -40,12 +42,19 @@ func TestHomeScreen(t *testing.T) {
 	}
 }
 
-func TestTheHomeScreenOffersAtMostSevenThings(t *testing.T) {
+func TestTheHomeScreenAlwaysBeginsWithTheSameSevenThings(t *testing.T) {
 	p := openAtHome(t, 80, 24)
-	for _, keys := range [][]string{nil, {"esc", "T", "H"}, {":examples put", "enter", "H"}} {
-		if p.Press(keys...); len(p.M.Frame().Home.Menu) != 7 {
-			t.Errorf("after %q, the home screen offers %+v", keys, p.M.Frame().Home.Menu)
+	names := func() []string {
+		return say.Each(p.M.Frame().Home.Menu, func(it frame.MenuItem) string { return it.Does })
+	}
+	first := names()
+	for keys, back := range map[string][]string{"": nil, "esc,T,H": {"Back to your cluster"}, "esc,T,:examples put,enter,H": {"Back to the example", "Back to the one before"}} {
+		p = openAtHome(t, 80, 24)
+		p.Press(strings.Split(keys, ",")...)
+		if len(first) != 7 || !slices.Equal(names(), slices.Concat(first, back)) || p.M.Frame().Home.Chosen != 0 {
+			t.Errorf("after %q, the home screen is\n%s", keys, p.M.View())
 		}
+		p.Shows(back...)
 	}
 }
 
@@ -153,7 +162,7 @@ func TestAPutCanBeFollowedByACrashAndARestart(t *testing.T) {
 	p.PlayToTheEnd()
 	p.Shows("x=1 is committed, and all nodes have applied it")
 	p.Press("c")
-	p.Shows("n3 is down", "Press R to restart it.")
+	p.Shows("n3 is down", "Press P to see the election; R restarts n3.")
 	p.Press("P")
 	p.PlayToTheEnd()
 	p.Shows("n2 leads, and its first entry is committed", "R to restart n3")
@@ -392,19 +401,19 @@ func TestTheHomeScreenLosesNothing(t *testing.T) {
 	}
 	example, at := p.M, p.M.Viewer.At()
 	var text string
-	for _, back := range []string{"esc", "H", "enter"} {
+	for _, back := range []string{"esc", "H", "up enter"} {
 		p.Press("H")
 		p.Shows("Back to your cluster", fmt.Sprintf("it is still at step %d", at), "Explore a cluster")
 		if p.M.Player.On() {
 			t.Error("the cluster goes on behind the home screen")
 		}
-		p.Press(back)
+		p.Press(strings.Fields(back)...)
 		if p.M != example || p.M.Overlay != nil || p.M.Viewer.At() != at || !p.M.Status.Current().Explains || text != "" && p.M.Status.Current().Note != text {
 			t.Errorf("%s shows step %d with the status %+v, want the example at step %d with its text", back, p.M.Viewer.At(), p.M.Status.Current(), at)
 		}
 		text = p.M.Status.Current().Note
 	}
-	p.Press("H", "down", "enter") // another example
+	p.Press("H", "enter") // another example
 	p.PlayToTheEnd()
 	p.Press("q")
 	p.Shows("Back to your cluster")
@@ -430,10 +439,8 @@ func TestTheHomeScreenQuitsTheProgram(t *testing.T) {
 	p.Press("esc", "T", "T", ":examples crash", "enter", "H", "q")
 	p.Shows("quit without saving?") // the first cluster is not saved
 	p.Press("esc")
-	p.Shows("Back to the example")
-	p.Press("up", "enter")
-	p.Shows("Open your own cluster", "Back to the one before", "it is still at step 6")
-	p.Press("esc", "q")
+	p.Shows("Back to the example", "Open your own cluster", "Back to the one before", "it is still at step 6")
+	p.Press("q")
 	p.Ends("y")
 }
 
@@ -450,7 +457,7 @@ func TestStepByHandStartsANewCluster(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	p.Press("enter")
 	p.PlayToTheEnd()
-	p.Press("H", "up", "up", "up", "enter")
+	p.Press("H", "down", "down", "enter")
 	p.Shows("step 0", "Press ) for the")
 }
 
@@ -497,7 +504,7 @@ func TestStepByHandKeepsTheOldClusterBelowTheNewOne(t *testing.T) {
 	p.Press("down", "down", "enter", strings.Repeat(")", 14), "c")
 	old, at := p.M, p.M.Viewer.At()
 	for range 2 { // the second time, the cluster is still new
-		p.Press("H", "up", "up", "up", "enter")
+		p.Press("H", "down", "down", "enter")
 		if p.showsNewest(0); len(p.All()) != 2 {
 			t.Fatalf("%d screens are open, want the old cluster and the new one", len(p.All()))
 		}

@@ -173,13 +173,13 @@ func TestARequestIsAnnouncedOnTheScreenThatCoversItsLab(t *testing.T) {
 	u.Press("H")
 	u.run(line, "204")
 	u.Shows("A PUT has reached your cluster")
-	u.Press("down", "enter")
+	u.Press("up", "up", "enter")
 	u.Shows("A PUT has arrived over HTTP")
 	u.Do("examples put")
 	u.Lacks("curl -L")
 	u.run(line, "204")
 	u.Shows("A PUT has reached your cluster")
-	if u.Press("H", "down", "enter"); u.M != lab {
+	if u.Press("H", "up", "up", "up", "enter"); u.M != lab {
 		t.Errorf("the item does not return to the lab:\n%s", u.M.View())
 	}
 }
@@ -213,7 +213,7 @@ func TestTheAdviceForAStartingOrStalledNodeHelps(t *testing.T) {
 
 func TestTheHomeScreenSaysThatCurlGetsASecondCluster(t *testing.T) {
 	u := startCurlUser(t, Options{Home: true})
-	u.Press("up", "enter", ".", "H", "up", "up", "enter", ".", "H")
+	u.Press("up", "enter", ".", "H", "down", "down", "down", "enter", ".", "H")
 	u.Shows("a new cluster; your old one keeps its ports")
 }
 

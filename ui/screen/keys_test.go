@@ -115,7 +115,7 @@ func TestTheBottomLineBeginsWithTheKeysForBeginners(t *testing.T) {
 	s := open(t, 80, 24)
 	s.Do("until leader != 0", "settle")
 	s.Press("alt+3")
-	s.Shows(" . tick  ) next Ready  space step  P play  p put  m members      ? help")
+	s.Shows(" . tick  ) Ready  space step  P play  p put  m members  c crash  ? help")
 	s.M.Width = 120
 	s.Shows("c crash n3")
 	s.Press("tab")

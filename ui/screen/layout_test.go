@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -119,14 +120,16 @@ func TestATimerCountsUpwardsEverywhere(t *testing.T) {
 	s.Shows("── Timers · ", "election 2 of 16")
 }
 
-func TestTheTimersBesideTheReadySayWhatATickHasDone(t *testing.T) {
+func TestALargeScreenSaysWhatATickHasDoneToEachNode(t *testing.T) {
 	for _, nodes := range []int{3, 9} {
 		s := open(t, 120, 35, fmt.Sprint("cluster seed=1 nodes=", nodes))
 		s.Press("1")
 		for s.M.Viewer.View().Leader() == 0 {
 			s.Press(".")
 		}
-		s.Shows("── Timers · ", "timeout→candidate→leader", "voted for n")
+		s.Shows("── Timers · ", "→0 by MsgVote")
+		s.Press(slices.Repeat([]string{"up"}, 40)...)
+		s.Shows("timeout: follower→candidate", "MsgVote ← n", "vote n")
 	}
 }
 

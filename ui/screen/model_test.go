@@ -359,7 +359,7 @@ func TestViewsAreShownByTheirKeys(t *testing.T) {
 // used keys.
 func TestTheBottomLineHasTheKeysOfTheSelectedItem(t *testing.T) {
 	s := ledByN1(t, "")
-	s.Shows(". tick  ) next Ready  space step  P play  p put  m members")
+	s.Shows(". tick  ) Ready  space step  P play  p put  m members")
 	s.Press("S")
 	s.Press("8")
 	s.Shows("events: all events")

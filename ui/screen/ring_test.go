@@ -139,7 +139,7 @@ func TestALargeScreenHasTheTimersAndTheReady(t *testing.T) {
 func TestAClickOnTheReadyBesideATickGoesByReadies(t *testing.T) {
 	s := open(t, 120, 35, "cluster", "until leader != 0")
 	s.Press(".")
-	s.Click("HardState")
+	s.Click("save  HardState")
 	if cursor := s.M.Viewer.Cursor(s.M.Viewer.Pane()); cursor.Kind != frame.ReadyField {
 		t.Errorf("the click has selected %+v", cursor)
 	}

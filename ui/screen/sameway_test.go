@@ -66,28 +66,33 @@ func TestTheKeyForThePreviousReadyOpensTheEventOfATick(t *testing.T) {
 	}
 }
 
-func TestTheBoxNamesTheReadyThatItsKeyOpens(t *testing.T) {
-	offer := regexp.MustCompile(`Readies (n\d #\d+).*press \( for (the first|n\d #\d+)`)
-	named := 0
-	for tick := 10; tick < 20; tick++ {
+func TestTheKeyOpensTheHighlightedRowOfATick(t *testing.T) {
+	highlighted := regexp.MustCompile(`│▸[± ]{2}[\d ]{5}(n\d #\d+)`)
+	opened := map[string]bool{}
+	for tick := 10; tick < 18; tick++ {
 		s := openCase(t, fmt.Sprintf("cluster seed=11 delay=1;run %d settled", tick))
-		s.Press(".")
-		found := offer.FindStringSubmatch(ansi.Strip(s.M.View()))
+		s.Resize(120, 35)
+		s.Press("1", ".")
+		s.Press([][]string{nil, {"down"}, {"up"}, {"tab"}}[tick%4]...)
+		found := highlighted.FindStringSubmatch(ansi.Strip(s.M.View()))
 		if found == nil {
-			continue
-		}
-		want := found[1]
-		if found[2] != "the first" {
-			want, named = found[2], named+1
+			t.Fatalf("no row is highlighted:\n%s", s.M.View())
 		}
 		s.Press("(")
-		if step := s.M.Viewer.Step(s.M.Viewer.At()); fmt.Sprintf("%v #%d", step.Node, step.View.Node(step.Node).Ready.Number) != want {
-			t.Errorf("after %q, the screen is\n%s", found[0], s.M.View())
+		if step := s.M.Viewer.Step(s.M.Viewer.At()); fmt.Sprintf("%v #%d", step.Node, step.View.Node(step.Node).Ready.Number) != found[1] {
+			t.Errorf("after the row of %s, the screen is\n%s", found[1], s.M.View())
 		}
+		opened[found[1][:2]] = true
 	}
-	if named == 0 {
-		t.Error("no tick begins with heartbeats and then has news")
+	if len(opened) != 3 {
+		t.Errorf("only Readies of %v were opened", opened)
 	}
+}
+
+func TestTheKeyOpensTheReadyWithThePutAndNotAnEmptyOne(t *testing.T) {
+	p := openAtHome(t, 80, 24)
+	p.Press("down", "down", "down", "enter", strings.Repeat(".", 15), "p", "enter", "enter", "..", "(")
+	p.Shows("CommittedEntries 2/5 x=1")
 }
 
 func TestTheBoxHasAReadyOfTheShownTick(t *testing.T) {

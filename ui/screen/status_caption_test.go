@@ -178,11 +178,11 @@ func TestTheCaptionSaysWhyAChangeIsSkipped(t *testing.T) {
 }
 
 func TestAfterACrashTheCaptionSaysWhatIsSafeThenWhatIsLostAndOffersTheRestart(t *testing.T) {
-	for _, node := range []string{"2", "3"} { // n3 leads
+	for node, advice := range map[string]string{"2": "Press R to restart", "3": "Press P to see the election; R restarts n3."} { // n3 leads
 		s := openNarrated(t, electedScript)
 		s.Resize(80, 24)
 		s.Do("crash " + node)
-		s.Status("crash "+node, "The log of n"+node+" is safe, but it has forgotten that index 4 is committed. Press R to restart")
-		s.Shows("Press R")
+		s.Status("crash "+node, "The log of n"+node+" is safe, but it has forgotten that index 4 is committed. "+advice)
+		s.Shows(advice[:len("Press R")])
 	}
 }

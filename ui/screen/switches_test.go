@@ -219,7 +219,7 @@ func TestEachRowOfTheMenuBeginsWithANodeToWhichItApplies(t *testing.T) {
 	s := openLed(t, "")
 	s.Do("add 4 learner", "settle", "remove 1", "settle")
 	s.Press("alt+3", "m")
-	s.Shows("promote n4", "remove the leader n3", "leadership to n2", "add the removed n1 again")
+	s.Shows("promote n4", "choose which node to remove", "leadership to n2", "add the removed n1 again")
 	s.Press("A")
 	if got := s.M.Viewer.State().Commands; got[len(got)-1] != "add 1 again" {
 		t.Errorf("the commands are %q", got)

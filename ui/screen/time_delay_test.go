@@ -65,6 +65,8 @@ func TestStepByHandOffersTheReadiesOfAWholeElection(t *testing.T) {
 	p.Press("down", "down", "enter")
 	p.Press(slices.Repeat([]string{"."}, 15)...)
 	p.Shows("has won the election", "Press ( for its Readies.")
+	p.Press(slices.Repeat([]string{"up"}, 9)...)
+	p.Shows("timeout: follower→candidate")
 	p.Press("(")
 	p.Shows("◆ candidate")
 }
@@ -165,7 +167,7 @@ func TestAfterATickTheFrameIsOnTheLeaderOrTheChosenNode(t *testing.T) {
 
 func TestStepByHandNeverReturnsToTheClusterWithADelay(t *testing.T) {
 	p := openAtHome(t, 80, 24)
-	p.Press("down", "down", "down", "enter", "H", "up", "up", "up", "enter")
+	p.Press("down", "down", "down", "enter", "H", "down", "down", "enter")
 	p.Shows("Press ) for the first Ready")
 	p.Lacks("delay=1")
 }

@@ -13,6 +13,7 @@ import (
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/grid"
 	"raftviz/ui/screen/screentest"
 )
 
@@ -96,11 +97,11 @@ func TestTheThreeSizesMix(t *testing.T) {
 	for _, smaller := range [][]string{{"("}, {"(", "left"}, {"left"}, {",", ")"}, {",", " "}} {
 		s.Enter("goto 0", "goto tick 15")
 		s.Press(smaller...)
-		s.Lacks("election timers")
+		s.Lacks("── Tick 15")
 		s.Shows("tick 15")
 		s.Press(".")
 		s.isAtTick(15, 123)
-		s.Shows("Tick 15 · election timers", "n3 has won the election")
+		s.Shows("── Tick 15", "n3 has won the election")
 	}
 	s.Press(".", "(")
 	s.Shows("tick 16", "n3 has taken a Ready that has only heartbeats")
@@ -119,7 +120,7 @@ func TestTheKeysGoThroughTheReadiesOfATickFromTheFirstOne(t *testing.T) {
 				takes = append(takes, at)
 			}
 		}
-		s.Shows("( for the first")
+		s.Press(slices.Repeat([]string{"up"}, len(takes))...)
 		tick := s.M.Viewer.View().Tick
 		for i, key := range []string{"(", ")", ")"} {
 			s.Press(key)
@@ -133,8 +134,9 @@ func TestTheKeysGoThroughTheReadiesOfATickFromTheFirstOne(t *testing.T) {
 func TestAClickOpensAReadyOfTheTick(t *testing.T) {
 	s := openToTick(t, "run 14 settled")
 	s.Press(".")
-	s.ClickAt(s.Find("n1 #2"))
-	s.Lacks("election timers")
+	s.Press("up", "up", "up", "up", "up", "down", "down")
+	s.Click("n1 MsgVote ← n3")
+	s.Lacks("── Tick 15")
 	s.Shows("n1", "Ready #2")
 	if step := s.M.Viewer.Step(s.M.Viewer.At()); step.Kind != view.KindTake || step.Node != 1 {
 		t.Errorf("the screen is at step %d:\n%s", s.M.Viewer.At(), s.M.View())
@@ -184,9 +186,10 @@ func TestTheBoxOfATickExplainsARowAndGoesToAColumn(t *testing.T) {
 	s.M.Keys.Charset.ASCII = true
 	s.Press("esc", "enter")
 	s.Shows("15 >= randomizedElectionTimeout 15")
-	s.Press("esc", "up", "enter")
+	s.Press("esc", "alt+2", "enter")
 	s.Shows("electionElapsed 15 < randomizedElectionTimeout 17")
 	s.Press("esc")
+	s.Resize(170, 45)
 	x, y := s.Find("n2 __")
 	s.ClickAt(x+len("n2 ")+10, y)
 	s.isAtTick(10, 45)
@@ -217,7 +220,7 @@ func TestTheExamplesAboutTicksWaitForTheKey(t *testing.T) {
 	for name, want := range map[string]string{"split-vote": "Split vote", "checkquorum": "n3 has stepped down"} {
 		p := openAtHome(t, 80, 24)
 		p.Enter("examples " + name)
-		p.Shows("▮▮", "election timers", "Press .")
+		p.Shows("▮▮", "── Tick ", "Press .")
 		p.tickUntil(want, func(*view.View) bool { return strings.Contains(p.M.Status.Current().Note, want) })
 	}
 }
@@ -276,22 +279,22 @@ func TestSettledWorkIsNoNewsOfTheNextTick(t *testing.T) {
 	s.Press("U", "enter", "S", ".", "m", "r", "3", "S")
 	settled := s.M.Viewer.At()
 	s.Press(".")
-	s.Shows("Tick 17 · election timers", "timer 0→1")
+	s.Shows("Tick 17", "timer 0→1")
 	s.Shows("Ready #7 of n2 ─", "✓ done")
 	s.Lacks("MsgApp commit")
 	s.Lacks("lost")
-	s.Resize(119, 24) // without the last Ready
-	s.Lacks("commit 4→5")
+	s.Resize(80, 24) // without the earlier Readies
+	s.Lacks("commit 5        ·")
 	s.Lacks("MsgApp")
 	s.Press(",")
 	s.isAtTick(16, settled)
-	s.Shows("After tick 16", "commit 4→5")
+	s.Shows("Tick 16", "commit 5        ·")
 }
 
-func TestTheBoxSaysThatPendingWorkHasTheNumberOfTheTickBefore(t *testing.T) {
+func TestTheTableSaysThatPendingWorkHasTheNumberOfTheTickBefore(t *testing.T) {
 	s := openToTick(t, "run 20 settled", "put x 1")
 	s.Press(".")
-	s.Shows("Tick 21 · with the rest of tick 20", "commit 4→5")
+	s.Shows("Tick 20–21", "commit 5")
 }
 
 func TestTheBoxAfterAScriptOpensItsFirstReady(t *testing.T) {
@@ -299,7 +302,7 @@ func TestTheBoxAfterAScriptOpensItsFirstReady(t *testing.T) {
 	s.Resize(120, 35)
 	before := s.M.Viewer.At()
 	s.Do("run 1 settled")
-	s.Shows("( for the first")
+	s.Shows("( opens ▸")
 	s.Press("(")
 	first := before + 1
 	for s.M.Viewer.Step(first).Kind != view.KindTake {
@@ -312,4 +315,44 @@ func TestTheClientTakesTheRowOfTheAnswersToHeartbeats(t *testing.T) {
 	s := open(t, 80, 24)
 	s.Press("p", "enter", "enter", ".")
 	s.Shows("client has its answer", "MsgAppResp ×4", "2 more messages")
+}
+
+func TestARemovedNodeDoesNotStaySelected(t *testing.T) {
+	s := openToTick(t, "run 20 settled")
+	s.Press("alt+1", "m", "r", "..", ".")
+	if n := s.M.Viewer.View().Node(1); !n.Removed || s.M.Viewer.Selected() != 3 {
+		t.Errorf("%v is selected:\n%s", s.M.Viewer.Selected(), s.M.View())
+	}
+	s.Shows("c crash")
+}
+
+func TestTheBottomLineHasTheKeysThatCrashAndRestart(t *testing.T) {
+	p := openAtHome(t, 80, 24)
+	p.Press("down", "down", "down", "enter", strings.Repeat(".", 15), "c")
+	p.Shows("Press . until the election; R restarts n2.")
+	p.Press("tab")
+	p.Shows("c crash", "R restart", "q leave")
+}
+
+func TestADialogLeavesNoScrapsBesideIt(t *testing.T) {
+	for _, key := range []string{"m", "p", "enter", "?"} {
+		s := openToTick(t, "run 20 settled")
+		s.Resize(170, 45)
+		s.Press(".", key)
+		covered := slices.IndexFunc(s.M.Drawn().HitAreas, func(a frame.HitArea) bool { return a.Item.Kind == frame.Above })
+		box := s.M.Drawn().HitAreas[covered].Rect
+		rows := s.M.draw().Canvas().Sub(grid.Rect{Y: box.Y, W: 170, H: box.H})
+		if !rows.Sub(grid.Rect{W: box.X, H: box.H}).IsBlank() || !rows.Sub(grid.Rect{X: box.Right(), W: 170, H: box.H}).IsBlank() {
+			t.Errorf("after %s, the screen is\n%s", key, s.M.View())
+		}
+	}
+}
+
+func TestTheKeyOfViewOneSaysWhatItHasDoneWhileTheClusterPlays(t *testing.T) {
+	p := openAtHome(t, 80, 24)
+	p.Press("enter", "1")
+	for range 3 {
+		p.PlayNext()
+	}
+	p.Shows("the nodes in a row; 1 shows them in a ring")
 }

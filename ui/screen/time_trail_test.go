@@ -215,12 +215,16 @@ func TestABreakpointInAReadyShowsThatReadyInPlaceOfTheTimers(t *testing.T) {
 	s.Lacks("election timers")
 }
 
-func TestUpGoesToTheRowBeforeTheShownStep(t *testing.T) {
+func TestUpMovesTheHighlightInTheShownTick(t *testing.T) {
 	s := afterElection(t, 120, 35)
-	s.Press("......", ",", "up")
-	if step := s.M.Viewer.Step(s.M.Viewer.At()); step.Tick != 20 || step.Kind != view.KindTake {
-		t.Errorf("the key has gone to step %d in tick %d, want a Ready of tick 20", step.Step, step.Tick)
+	s.Press("......", ",")
+	at, first := s.M.Viewer.At(), s.M.Frame().TickRow
+	s.Press("down", "down", "up")
+	row := s.M.Viewer.Step(s.M.Frame().TickRow)
+	if row.Tick != 20 || row.Kind != view.KindTake || row.Step <= first || s.M.Viewer.At() != at || s.M.Viewer.Selected() != row.Node {
+		t.Errorf("the row of step %d is highlighted, want the second Ready of tick 20:\n%s", row.Step, s.M.View())
 	}
+	s.Shows(fmt.Sprintf("Ready #%d of %v", row.Events[0].Ready().Number, row.Node))
 }
 
 func TestAChosenNodeStaysUntilTheUserSteps(t *testing.T) {

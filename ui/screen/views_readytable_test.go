@@ -79,7 +79,7 @@ func TestATickShowsItsReadies(t *testing.T) {
 	t.Parallel()
 	s := open(t, 80, 24, "cluster nodes=3 seed=1", "run 14 settled")
 	s.Press("2", ".")
-	s.Shows("n3 #2", "term 2 vote n3", "n2 #4")
+	s.Shows("n1 #2", "term 2 vote n3", "n2 #4")
 }
 
 func TestAReadyThatIsCutShortSaysWhere(t *testing.T) {

@@ -133,10 +133,10 @@ func TestTheListDoesNotShrinkWhenTheScreenGrows(t *testing.T) {
 	}
 }
 
-func TestTheTableKeepsTheSenderOfACause(t *testing.T) {
+func TestTheTableKeepsTheWholeNameOfAMessage(t *testing.T) {
 	s := ledByN1(t, "nodes=3")
 	s.Resize(120, 35)
 	s.Press("#")
 	s.Do(labtest.Lines(situations["refusal"])...)
-	s.Shows(" HeartbeatResp from n2 ")
+	s.Shows(" MsgHeartbeatResp ", " MsgAppResp ✗ ← n2 ")
 }

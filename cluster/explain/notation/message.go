@@ -197,14 +197,15 @@ func (w Writer) writeHint(m *view.Message) string {
 	return w.phrase("hint %s", w.Position(m.LogTerm, m.RejectHint))
 }
 
-// DetailedLabels returns the name with the Details. A MsgApp keeps the position before its entries as long as it can, because
+// DetailedLabels returns the name with the Details. A MsgApp keeps the position before its entries even without its name, because
 // that decides whether the receiver accepts it.
 func (w Writer) DetailedLabels(m *view.Message) []string {
-	details := w.Details(m)
+	forms := say.Each(w.Details(m), func(text string) string { return m.Type.String() + " " + text })
 	if hasPuts := m.Type == raftpb.MsgApp && len(m.Entries) > 0 && !m.Partial; hasPuts && !HasChange(m.Entries) {
 		const formsWithPosition = 2
 		span := writeRange(positionOf(&m.Entries[0]), positionOf(&m.Entries[len(m.Entries)-1]))
-		details = slices.Insert(details, formsWithPosition, w.phrase("%s after %s", span.String(), w.Position(m.LogTerm, m.Index)))
+		positions := w.phrase("%s after %s", span.String(), w.Position(m.LogTerm, m.Index))
+		forms = slices.Insert(forms, formsWithPosition, m.Type.String()+" "+positions, positions)
 	}
-	return say.Each(details, func(text string) string { return m.Type.String() + " " + text })
+	return forms
 }

@@ -31,11 +31,43 @@ func keys(f *frame.Frame, c grid.Canvas) {
 		x = key(f, c, x, k)
 	}
 	x = 1
-	for _, k := range forScreen(f, f.Keys) {
-		if x+hintWidth(k) <= end-2 {
-			x = key(f, c, x, k)
+	for _, k := range fitKeys(f, end-x) {
+		x = key(f, c, x, k)
+	}
+}
+
+// fitKeys returns the keys that fit into a width, each with the gap after it. Their words get shorter if that makes room for the
+// keys that crash and restart a node.
+func fitKeys(f *frame.Frame, width int) []frame.Hint {
+	all := slices.Clone(forScreen(f, f.Keys))
+	shown := takeFitting(all, width)
+	for _, action := range [...]keyaction.ID{keyaction.NextReady, keyaction.Restart, keyaction.Crash} {
+		i := slices.IndexFunc(all, func(k frame.Hint) bool { return k.Action == action.Name() })
+		if i < 0 || len(shown) == len(all) || f.Touch {
+			continue
+		}
+		all[i].Target = "" // the node has the heavy frame, or its box names the key
+		if action == keyaction.NextReady {
+			all[i].Does = "Ready"
+		}
+		if shorter := takeFitting(all, width); countFaultKeys(shorter) > countFaultKeys(shown) {
+			shown = shorter
 		}
 	}
+	return shown
+}
+
+func takeFitting(all []frame.Hint, width int) (shown []frame.Hint) {
+	for _, k := range all {
+		if hintWidth(k)+2 <= width {
+			shown, width = append(shown, k), width-hintWidth(k)-2
+		}
+	}
+	return shown
+}
+
+func countFaultKeys(keys []frame.Hint) int {
+	return len(keys) - len(withoutKey(withoutKey(keys, keyaction.Crash), keyaction.Restart))
 }
 
 // forScreen returns hints as they are drawn. A touch screen gets a button for each one that a tap can do, and no key.

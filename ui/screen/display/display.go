@@ -43,8 +43,13 @@ func (d *Display) Learn(msg any) bool {
 // CutsRows reports whether Bubble Tea counts two cells for a sign, because RUNEWIDTH_EASTASIAN is set.
 func CutsRows() bool { return ansi.StringWidth("─") != 1 }
 
-// NeedsASCII reports whether other signs would break the screen.
-func (d Display) NeedsASCII() bool { return d.Misdraws || CutsRows() }
+// NeedsASCII reports whether other signs would break the screen, or are missing from its fonts.
+func (d Display) NeedsASCII() bool { return d.Misdraws || CutsRows() || d.IsLinuxConsole() }
+
+// IsLinuxConsole reports whether the terminal is the console of Linux, whose fonts lack many signs.
+func (d Display) IsLinuxConsole() bool {
+	return d.Name == "linux" || strings.HasPrefix(d.Name, "linux-")
+}
 
 // MaskNonASCII returns a text with a question mark in each cell of a character that is not ASCII. Without UTF-8, such a
 // character would fill more cells, and its row would wrap.
@@ -59,7 +64,7 @@ func (d Display) Palette(theme string) *grid.Palette {
 	if d.Colours == termenv.Ascii {
 		theme = paint.NoColor
 	}
-	return grid.NewPalette(d.Look(theme), d.Colours).ForTerminal(d.Name)
+	return grid.NewPalette(d.Look(theme), d.Colours)
 }
 
 // Look returns the look of a theme on the terminal's background. An unknown name stands for auto.

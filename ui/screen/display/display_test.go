@@ -35,3 +35,11 @@ func TestOnlyThemesWithTwoLooksNeedTheBackground(t *testing.T) {
 		}
 	}
 }
+
+func TestTheConsoleOfLinuxGetsASCII(t *testing.T) {
+	for name, want := range map[string]bool{"linux": true, "linux-16color": true, "xterm-256color": false} {
+		if got := (Display{Name: name}).NeedsASCII(); got != want {
+			t.Errorf("%s: got %v, want %v", name, got, want)
+		}
+	}
+}

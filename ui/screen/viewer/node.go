@@ -82,6 +82,13 @@ func (v *Viewer) NotePace(before int, isSingle bool) {
 	v.skimmed = v.Situation().SkimmedAfter(before, isSingle)
 }
 
+// leaveIfRemoved moves the frame away from a node that has left the cluster, because no key can act on it.
+func (v *Viewer) leaveIfRemoved(n *view.Node) {
+	if n.Removed && !n.Up {
+		v.SelectByRule(cmp.Or(v.View().ClientNode(), n.ID))
+	}
+}
+
 // Follow moves the frame after a command that has made a number of steps, from step first on. stepped is set if it has made
 // or shown other steps, and endsChoice if the user then wants to see who acts.
 func (v *Viewer) Follow(first, made int, stepped, endsChoice bool) {
@@ -90,6 +97,9 @@ func (v *Viewer) Follow(first, made int, stepped, endsChoice bool) {
 	}
 	if stepped {
 		v.asked = 0
+	}
+	if n := v.Node(); stepped && n != nil && !v.pinned {
+		v.leaveIfRemoved(n)
 	}
 	switch {
 	case v.chosen && made > 0:

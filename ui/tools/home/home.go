@@ -69,7 +69,6 @@ func open(m *screen.Model) {
 	h := &homeScreen{}
 	h.Items = h.items
 	m.Home = &screen.Cover{Home: h, Menu: &h.Menu, Status: m.Status.Current()}
-	h.At = len(h.items(m)) - len(rest.HomeItems(m)) - len(screen.ToolOf[*debugger.Tool](m).HomeItems(m)) - 1
 	h.Refresh(m)
 	m.Overlay = m.Home
 	m.Status.Clear()
@@ -92,8 +91,7 @@ func (h *homeScreen) Refresh(m *screen.Model) {
 	})
 }
 
-// items returns the menu, which has at most eight items. The first five keep their rows. The sixth is the last of
-// otherHomeItems, and the rest of those follows the examples in their menu. The last two lead to curl and to raftexample.
+// items returns the menu. Each item keeps the row that it has at the start of the program, so the ways back come last.
 func (h *homeScreen) items(m *screen.Model) []screen.Item {
 	byHand := screen.Item{Does: m.T("Step by hand"), Line: m.T("debug it Ready by Ready, or stage by stage"), Act: func(m *screen.Model) { m.Open(screen.Options{Guided: true}) }}
 	switch own := ownCluster(m); {
@@ -103,14 +101,13 @@ func (h *homeScreen) items(m *screen.Model) []screen.Item {
 	default:
 		byHand.Line = m.T("a new cluster; your old one stays open")
 	}
-	others := otherHomeItems(m)
-	hidden := max(len(others)-1, 0)
-	more := screen.Item{Does: m.T("Examples"), Line: m.T("a put, a snapshot, a crash, raftexample and more"), Act: func(m *screen.Model) { openExamples(m, others[:hidden]...) }}
+	more := screen.Item{Does: m.T("Examples"), Line: m.T("a put, a snapshot, a crash, raftexample and more"), Act: openExamples}
 	if m.Viewer.RunsExample() {
 		more.Line = m.T("six tours of raftexample, and more")
 	}
-	if hidden > 0 {
-		more.Does = m.T("Examples and more")
+	var files []screen.Item
+	if screen.WhyNoFiles(m) == "" {
+		files = []screen.Item{{Does: m.T("Open your own cluster"), Line: m.T("log files or data directories of etcd"), Act: screen.ChooseFiles}}
 	}
 	return slices.Concat([]screen.Item{
 		{Does: m.T("Explore a cluster"), Line: m.T("see an election, then put keys and crash nodes"), Act: screen.ShowExample("election")},
@@ -118,19 +115,16 @@ func (h *homeScreen) items(m *screen.Model) []screen.Item {
 		byHand,
 		{Does: m.T("Tick by tick"), Line: m.T("debug it with messages that take one tick"), Act: func(m *screen.Model) { m.Open(screen.Options{Guided: true, ByTicks: true}) }},
 		more,
-	}, others[hidden:], rest.HomeItems(m), screen.ToolOf[*debugger.Tool](m).HomeItems(m))
+	}, files, rest.HomeItems(m), screen.ToolOf[*debugger.Tool](m).HomeItems(m), waysBack(m))
 }
 
-// otherHomeItems returns the items that are not always possible.
-func otherHomeItems(m *screen.Model) (items []screen.Item) {
-	if screen.WhyNoFiles(m) == "" {
-		items = append(items, screen.Item{Does: m.T("Open your own cluster"), Line: m.T("log files or data directories of etcd"), Act: screen.ChooseFiles})
+// waysBack returns the items that lead to a screen that is open already.
+func waysBack(m *screen.Model) (items []screen.Item) {
+	if !m.Home.AtStart {
+		items = append(items, backItem(m))
 	}
 	if b := m.Below; b != nil && b.Viewer.Newest() > 0 {
 		items = append(items, screen.Item{Does: m.T("Back to the one before"), Line: m.F("it is still at step %d; closes this one", b.Viewer.At()), Act: screen.LeaveForBelow})
-	}
-	if !m.Home.AtStart {
-		items = append(items, backItem(m))
 	}
 	return items
 }
@@ -295,8 +289,8 @@ func drawHomePictures(language string) {
 	}
 }
 
-// openExamples opens the menu of the examples. Further items follow them.
-func openExamples(m *screen.Model, further ...screen.Item) {
+// openExamples opens the menu of the examples.
+func openExamples(m *screen.Model) {
 	m.OpenMenu(screen.Menu{Title: m.T("examples"), Items: func(m *screen.Model) []screen.Item {
 		var items []screen.Item
 		if m.Viewer.RunsExample() {
@@ -308,6 +302,6 @@ func openExamples(m *screen.Model, further ...screen.Item) {
 			}
 			items = append(items, screen.Item{Does: m.Say(e.Title), Line: screen.ExamplesMenu + " " + e.Name, Act: screen.ShowExample(e.Name)})
 		}
-		return append(items, further...)
+		return items
 	}})
 }

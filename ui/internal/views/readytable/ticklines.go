@@ -1,10 +1,12 @@
 package readytable
 
 import (
+	"fmt"
 	"slices"
 
 	"raftviz/cluster/explain/readylist"
 	"raftviz/cluster/view"
+	"raftviz/ui/grid"
 	"raftviz/ui/internal/caption/ticksummary"
 	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/paint"
@@ -140,10 +142,8 @@ func (w *writer) nodeRow(r *ticksummary.Row) row {
 	line := row{textColumn: firstPartColumn, text: paint.CellOf(paint.Dim, w.T("no Ready"))}
 	line.cells[nodeColumn] = paint.Plain(w.Node(r.Now.ID))
 	switch got := r.Unanswered; {
-	case len(got) == 1:
-		line.cells[gotColumn] = paint.Plain(w.formatReceived(got[0], w.columns[gotColumn].width))
-	case len(got) > 1:
-		line.cells[gotColumn] = paint.Plain(w.F("%d messages", len(got)))
+	case len(got) > 0:
+		line.cells[gotColumn] = paint.Plain(w.formatUnanswered(got, w.columns[gotColumn].width))
 	case r.Ticks > 0:
 		line.cells[gotColumn] = paint.Label(w.T("tick"))
 	}
@@ -161,6 +161,21 @@ func (w *writer) nodeRow(r *ticksummary.Row) row {
 	return line
 }
 
+// formatUnanswered returns the name of some messages if they all have the same one, and else their number.
+func (w *writer) formatUnanswered(got []*view.Message, width int) string {
+	differs := func(m *view.Message) bool {
+		return m.Type != got[0].Type || m.Reject || w.notation.Name(m) != w.notation.Name(got[0])
+	}
+	switch name := w.notation.Name(got[0]); {
+	case len(got) == 1:
+		return w.formatReceived(got[0], width)
+	case slices.ContainsFunc(got, differs):
+		return w.F("%d messages", len(got))
+	default:
+		return grid.Fit(width, fmt.Sprint(name, " ×", len(got)), name)
+	}
+}
+
 // fitLines returns the lines for a pane of that height, and the number of those that it leaves out. It first folds as many quiet
 // lines as it must. If that is not enough, it shows the other lines around the highlighted one.
 func fitLines(lines []tickLine, height int) (shown []tickLine, hidden int) {
@@ -175,6 +190,9 @@ func fitLines(lines []tickLine, height int) (shown []tickLine, hidden int) {
 	highlighted := slices.IndexFunc(rest, func(l tickLine) bool { return l.isHighlighted })
 	firstReady := slices.IndexFunc(rest, func(l tickLine) bool { return l.kind != faultLine }) // the user knows the faults before it
 	top := max(highlighted+min(following, height)-height, firstReady)
+	if top > 0 && rest[top].kind == remarkLine { // its row is out of sight
+		top++
+	}
 	top = max(min(top, len(rest)-height), 0)
 	shown = rest[top : top+height]
 	if height > 0 {
