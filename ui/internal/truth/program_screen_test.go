@@ -12,6 +12,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/views/ready"
+	"raftviz/ui/internal/views/ready/codepane"
 )
 
 // This file has what the screen says only about a lab of processes.
@@ -24,9 +25,9 @@ var screenSpeakers = []string{
 }
 
 func speakOfProgramsReady(m *moment, about topic, f *frame.Frame) {
-	m.judgeDrawing(about, drawing{}, 100, 40, func(c grid.Canvas) { ready.DrawRecorded(f, c) })
+	m.judgeDrawing(about, drawing{}, 100, 40, func(c grid.Canvas) { codepane.DrawRecorded(f, c) })
 	m.judgeDrawing(about, drawing{}, 140, 60, func(c grid.Canvas) { ready.DrawExact(f, c) })
-	m.judgeDrawing(about, drawing{}, 200, 40, func(c grid.Canvas) { ready.DrawSource(f, c) })
+	m.judgeDrawing(about, drawing{}, 200, 40, func(c grid.Canvas) { codepane.DrawSource(f, c) })
 }
 
 // statementsOfLastReady returns the steps in which the subject has run a line since it took its last Ready, by that line.

@@ -16,6 +16,7 @@ import (
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/code/nodecode"
 	"raftviz/ui/internal/views/ready"
+	"raftviz/ui/internal/views/ready/codepane"
 )
 
 func init() {
@@ -48,11 +49,11 @@ func speakReady(m *moment) {
 			m.judgeDrawing(about, drawing{}, 140, 9, func(c grid.Canvas) { ready.Draw(&welcomed, c) })
 		}
 		m.judgeDrawing(about, drawing{}, 78, 9, func(c grid.Canvas) { ready.Draw(f, c) }) // it has the brief outcomes
-		m.judgeDrawing(about, drawing{}, 39, 7, func(c grid.Canvas) { ready.DrawSource(f, c) })
-		m.judgeDrawing(about, drawing{}, 45, 25, func(c grid.Canvas) { ready.DrawSource(f, c) })
+		m.judgeDrawing(about, drawing{}, 39, 7, func(c grid.Canvas) { codepane.DrawSource(f, c) })
+		m.judgeDrawing(about, drawing{}, 45, 25, func(c grid.Canvas) { codepane.DrawSource(f, c) })
 		m.judgeDrawing(about, drawing{}, 140, 60, func(c grid.Canvas) { ready.DrawExact(f, c) })
 		m.judgeDrawing(about, drawing{}, 140, 6, func(c grid.Canvas) { ready.Draw(m.frameWithoutFiles(frame.ClusterPage, id), c) })
-		m.judgeDrawing(about, drawing{}, 100, 14, func(c grid.Canvas) { ready.DrawLoop(f, c) })
+		m.judgeDrawing(about, drawing{}, 100, 14, func(c grid.Canvas) { codepane.DrawLoop(f, c) })
 		wait := frame.Item{Kind: frame.Code, Step: m.at, Name: nodecode.File, Number: uint64(nodecode.Find().Take)}
 		m.judgeDrawing(about, drawing{}, 0, 0, func(grid.Canvas) { ready.Explain(f, wait) })
 		if m.v.Node(id).ReadyWaiting {
@@ -61,7 +62,7 @@ func speakReady(m *moment) {
 				speakOfStages(m, about, f, []view.Stage{view.SendResponses, view.ReportApplied})
 			}
 			f.Page = frame.DiskPage // it still has the stages of the last Ready
-			m.judgeDrawing(about, drawing{}, 100, 25, func(c grid.Canvas) { ready.DrawSource(f, c) })
+			m.judgeDrawing(about, drawing{}, 100, 25, func(c grid.Canvas) { codepane.DrawSource(f, c) })
 		}
 		if rd := f.ShownReady(); rd != nil && (rd.IsStart() || rd.Async) {
 			speakOfStages(m, about, f, rd.Plan)

@@ -4,7 +4,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/explain/stack"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/views/ready"
+	"raftviz/ui/internal/views/ready/codepane"
 )
 
 // This file has the panes that open in the place of others: the code, a call, a stack, and the exact Ready.
@@ -73,7 +73,7 @@ type askedStack struct {
 // ShowStack gives the code pane a stack of the shown step. If zooms is set, it fills the view while it has the focus.
 func (v *Viewer) ShowStack(tree *stack.Tree, zooms bool) {
 	v.stack = askedStack{tree, v.trace.lab, v.at, zooms}
-	v.cursors[frame.SourcePane] = ready.StackItem(tree, tree.Selected, v.at)
+	v.cursors[frame.SourcePane] = codepane.StackItem(tree, tree.Selected, v.at)
 }
 
 // shownStack returns the stack for the code pane, nil if the user has not asked for one at the shown step.

@@ -5,6 +5,7 @@ import (
 
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/views/ready/codepane"
 )
 
 // BenchmarkReady200x60 draws the view of a leader of nine nodes whose Ready has many messages.
@@ -17,6 +18,6 @@ func BenchmarkReady200x60(b *testing.B) {
 	for b.Loop() {
 		f.HitAreas = f.HitAreas[:0]
 		Draw(f, g.Canvas().Sub(l.Panes[frame.FieldsPane]))
-		DrawSource(f, g.Canvas().Sub(l.Panes[frame.SourcePane]))
+		codepane.DrawSource(f, g.Canvas().Sub(l.Panes[frame.SourcePane]))
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/views/ready/readystate"
 	"raftviz/ui/paint"
 )
 
@@ -24,10 +25,10 @@ type box struct {
 	// selected is the item that the user has selected. While isBrowsed is set, each field has a row, and the rows scroll.
 	selected  frame.Item
 	isBrowsed bool
-	// opened is the field whose entries or messages stand below it, "" for none. listed has the fields whose entries and messages
+	// opened is the field whose entries or messages stand below it, "" for none. listsItems is set if those of all fields
 	// follow the last field.
-	opened view.ReadyPart
-	listed []view.ReadyPart
+	opened     view.ReadyPart
+	listsItems bool
 }
 
 // field is one field of raft's Ready struct.
@@ -52,7 +53,7 @@ type field struct {
 // hop is a destination of a field, and the state of the stage that takes the field there.
 type hop struct {
 	to    string
-	state state
+	state readystate.State
 	// isNew is set if the shown step has run the stage.
 	isNew bool
 }
@@ -136,9 +137,11 @@ func (b *box) rows(width, height int) (rows []boxRow) {
 		}
 	}
 	x := wholeRow(width).name
-	for _, name := range b.listed {
-		rows = append(rows, boxRow{}, boxRow{line: boxItem{text: paint.CellOf(paint.Dim, string(name))}, x: x})
-		rows = appendItems(rows, b.field(name), x, width)
+	for i := range b.fields {
+		if d := &b.fields[i]; b.listsItems && d.items != nil {
+			rows = append(rows, boxRow{}, boxRow{line: boxItem{text: paint.CellOf(paint.Dim, string(d.name))}, x: x})
+			rows = appendItems(rows, d, x, width)
+		}
 	}
 	return rows
 }
@@ -146,9 +149,6 @@ func (b *box) rows(width, height int) (rows []boxRow) {
 // appendItems adds the entries or messages of a field from column x on. A long one takes several rows.
 func appendItems(rows []boxRow, d *field, x, width int) []boxRow {
 	const dash = "· "
-	if d.items == nil {
-		return rows
-	}
 	for _, it := range d.items() {
 		prefix := paint.In(paint.Faint, dash)
 		for _, line := range paint.Lines(width-x-grid.Width(dash)-1, it.text...) {
@@ -173,7 +173,7 @@ func (b *box) drawRows(f *frame.Frame, c grid.Canvas, rows []boxRow) (top int) {
 		Item: func(i int) frame.Item { return itemOf(rows[i]) },
 		Draw: func(row grid.Canvas, i int) { b.drawRow(f, row, &rows[i]) },
 	})
-	if !b.isBrowsed && b.listed == nil {
+	if !b.isBrowsed {
 		f.Ends[frame.FieldsPane] = [2]frame.Item{b.fields[0].item, b.fields[len(b.fields)-1].item}
 	}
 	return top
@@ -230,7 +230,7 @@ func (b *box) drawValue(f *frame.Frame, c grid.Canvas, d *field, x int, at cell)
 		return paint.Write(c, x, 0, end, d.absent(end-x)...)
 	}
 	end = paint.Write(c, x, 0, end, d.fit(end-x)...)
-	hasOwnRows := d.name == b.opened || slices.Contains(b.listed, d.name)
+	hasOwnRows := d.name == b.opened || b.listsItems
 	if d.items != nil && !hasOwnRows && (f.MarksKind(frame.Entry) || f.MarksKind(frame.Message)) {
 		for _, it := range d.items() {
 			f.Locate(c, grid.Rect{X: x, W: end - x, H: 1}, it.item)
@@ -244,7 +244,7 @@ func (d *field) drawWay(f *frame.Frame, c grid.Canvas, x int, at cell) {
 	first := d.way[0]
 	if at.outcome == 0 {
 		if d.outcome.isLoss { // there is no room for words
-			first.state = lost
+			first.state = readystate.Lost
 		}
 		first.to = shortTarget(first.to, at.end-at.target)
 		first.draw(f, c, x, at.target)
@@ -273,11 +273,11 @@ func (h hop) draw(f *frame.Frame, c grid.Canvas, x, to int) (end int, isMoving b
 	c.Repeat(first, 0, last-first, paint.Faint, '·')
 	c.Text(last, 0, paint.Faint, "▶")
 	switch h.state {
-	case next:
+	case readystate.Next:
 		c.Text(first, 0, paint.AccentStrong, "●")
 		c.Text(last, 0, paint.Accent, "▶")
 		name = paint.Accent
-	case done:
+	case readystate.Done:
 		head, line, style := last, '─', paint.Dim
 		name = paint.Text
 		if h.isNew {
@@ -290,9 +290,9 @@ func (h hop) draw(f *frame.Frame, c grid.Canvas, x, to int) (end int, isMoving b
 			tip, name = "●", paint.Accent
 		}
 		c.Text(head, 0, style, tip)
-	case needless:
+	case readystate.Needless:
 		c.Text(last, 0, paint.Dim, "–")
-	case skipped, lost, failed:
+	case readystate.Skipped, readystate.Lost, readystate.Failed:
 		c.Text(last, 0, paint.Bad, "✗")
 	}
 	return c.Text(to, 0, name, h.to), isMoving

@@ -16,7 +16,7 @@ import (
 
 // cause returns the call into raft that has filled the Ready, in the longest form that has room. It returns nil for none.
 func (v titleMaker) cause(room int) []paint.Piece {
-	if v.rd != nil && v.rd.IsStart() {
+	if v.Value != nil && v.Value.IsStart() {
 		return paint.CellOf(paint.Dim, grid.FirstClause(v.T("a start has stages, but no fields"), room))
 	}
 	if m, isOnly := v.causeMessage(); m != nil {
@@ -24,17 +24,17 @@ func (v titleMaker) cause(room int) []paint.Piece {
 	}
 	causes := v.Causes.At(max(v.ReadyAt(), v.Oldest))
 	forms := causes.Line
-	canBeSelected := v.rd != nil
+	canBeSelected := v.Value != nil
 	isLookedAt := v.Focus == frame.FieldsPane || !canBeSelected && v.Lesson == nil
-	if v.isOverview() || !isLookedAt {
+	if v.IsOverview() || !isLookedAt {
 		forms = causes.BriefLine
 	}
-	for _, form := range forms(v.ReadyNode(), v.rd, frame.LookBack) {
+	for _, form := range forms(v.ReadyNode(), v.Value, frame.LookBack) {
 		if text := v.Say(form); grid.Width(text) <= room {
 			return paint.CellOf(paint.Dim, text)
 		}
 	}
-	if call := readycause.SayLastCall(causes, v.ReadyNode(), v.rd, frame.LookBack); call != nil && room >= minCauseWidth {
+	if call := readycause.SayLastCall(causes, v.ReadyNode(), v.Value, frame.LookBack); call != nil && room >= minCauseWidth {
 		return paint.CellOf(paint.Dim, grid.ClipWords("← "+v.Say(call), room))
 	}
 	return nil
@@ -58,7 +58,7 @@ func (v titleMaker) causeWithValues(m *view.Message, isOnly bool, room int) []pa
 		forms = [...]string{v.F("last cause: %s", name), "← … " + name}
 	}
 	separator, style := v.T(": "), paint.Text
-	if v.notation.Sign(m) != "" {
+	if v.Notation.Sign(m) != "" {
 		separator = " "
 	}
 	if m.Reject {
@@ -87,8 +87,8 @@ func (v titleMaker) causeMessage() (m *view.Message, isOnly bool) {
 		message *view.Message
 		isOnly  bool
 	}
-	found := memo.Get(v.Memo, key{v.Step(v.At), v.ReadyNode(), v.rd}, func() cause {
-		call, _ := v.Causes.At(max(v.ReadyAt(), v.Oldest)).LastCall(v.ReadyNode(), v.rd, frame.LookBack)
+	found := memo.Get(v.Memo, key{v.Step(v.At), v.ReadyNode(), v.Value}, func() cause {
+		call, _ := v.Causes.At(max(v.ReadyAt(), v.Oldest)).LastCall(v.ReadyNode(), v.Value, frame.LookBack)
 		if call.Message == nil || call.Message.From == v.ReadyNode() || !v.isFirstReadyAfter(call.Step) {
 			return cause{}
 		}
@@ -102,7 +102,7 @@ func (v titleMaker) causeMessage() (m *view.Message, isOnly bool) {
 func (v titleMaker) isFirstReadyAfter(step int) bool {
 	for at := max(step+1, v.Oldest); at <= v.At; at++ {
 		if s := v.Step(at); s.Kind == view.KindTake && s.Node == v.ReadyNode() {
-			return v.rd != nil && len(v.Ready) > 0 && v.Ready[0].Step == at
+			return v.Value != nil && len(v.Ready) > 0 && v.Ready[0].Step == at
 		}
 	}
 	return true

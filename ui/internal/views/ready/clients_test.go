@@ -10,6 +10,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/views/ready/codepane"
 )
 
 // boxText returns the fields of the Ready alone.
@@ -83,16 +84,6 @@ func TestTheCodeAgreesWithThePicture(t *testing.T) {
 	}
 }
 
-func TestTheStepThatAnswersAReadHasItsLine(t *testing.T) {
-	answered := script(led, "read x", "ready 1", "settle 2", "deliver 2->1", takeReady)
-	matches(t, presentLine(frameOf(t, 1, answered...)), `✓ answerReads`)
-	matches(t, presentLine(frameOf(t, 1, script(answered, "stage 1")...)), `✓ node.Advance`)
-
-	async := frameOf(t, 2, "cluster raft=3.7 async=true", "settle", "campaign 1", "settle", "read x via 2", "until len(ready(2)?.readStates ?? []) > 0")
-	matches(t, boxText(async, 100)+pane(async, 60, 30), `client  ✓ answered`, `✓ http.Error`)
-	lacks(t, pane(async, 60, 30), `✓ +answerReads`)
-}
-
 func TestAUsersSnapshotLeavesAPlannedOneToCome(t *testing.T) {
 	f := frameOf(t, 1, "cluster nodes=1 snapshot=2", "settle", "campaign 1", "settle", "put x 1", takeReady, "snapshot 1", "stage 1")
 	matches(t, boxText(f, 80)+pane(f, 60, 30), `own snapshot`, `· +triggerSnapshot`)
@@ -118,4 +109,27 @@ func TestTheTitleNamesOnlyCallsOfTheProgram(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestWithLanesAnAnsweredReadMarksNoLineOfTheLoop(t *testing.T) {
+	async := frameOf(t, 2, "cluster raft=3.7 async=true", "settle", "campaign 1", "settle", "read x via 2", "until len(ready(2)?.readStates ?? []) > 0")
+	matches(t, boxText(async, 100)+pane(async, 60, 30), `client  ✓ answered`, `✓ http.Error`)
+	lacks(t, pane(async, 60, 30), `✓ +answerReads`)
+}
+
+func matches(t *testing.T, text string, patterns ...string) {
+	t.Helper()
+	for _, pattern := range patterns {
+		if !regexp.MustCompile(pattern).MatchString(text) {
+			t.Errorf("the pane does not match %s:\n%s", pattern, text)
+		}
+	}
+}
+
+// pane returns the code pane alone, in w by h cells.
+func pane(f *frame.Frame, w, h int) string {
+	g := grid.New(w, h)
+	f.Focus = frame.NoPane
+	codepane.DrawSource(f, g.Canvas())
+	return g.Render(grid.Plain())
 }

@@ -11,6 +11,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/views/ready/readystate"
 )
 
 // TestShownDurabilityIsWhatACrashLeaves runs a Ready stage by stage. Before each stage, the process of
@@ -61,16 +62,16 @@ func crashAtEachStage(t *testing.T, id view.NodeID, lines []string) {
 		if ran > 0 {
 			untilCrash = script(lines, fmt.Sprintf("stage %d %d", id, ran))
 		}
-		for cause, need := range map[string]level{"": withOS, "power": onDisk} {
+		for cause, need := range map[string]readystate.Durability{"": readystate.WithOS, "power": readystate.OnDisk} {
 			crashed := frameOf(t, id, script(untilCrash, fmt.Sprintf("crash %d %s", id, cause))...)
 			before := *crashed
 			before.At--
 			frametest.Select(&before, id)
-			v, left := newReadyView(&before), crashed.View().Node(id)
-			where := strings.TrimSpace(fmt.Sprintf("before %v, crash %s", v.node.Stage, cause))
+			v, left := readystate.Of(&before), crashed.View().Node(id)
+			where := strings.TrimSpace(fmt.Sprintf("before %v, crash %s", v.Owner.Stage, cause))
 			compareWithCrashed(t, where, v, left, need)
-			if after := newReadyView(crashed); after.stoppedAt() != v.node.Stage {
-				t.Errorf("%s: the view shows that the Ready stopped at %v", where, after.stoppedAt())
+			if after := readystate.Of(crashed); after.StoppedAt() != v.Owner.Stage {
+				t.Errorf("%s: the view shows that the Ready stopped at %v", where, after.StoppedAt())
 			}
 		}
 	}
@@ -79,11 +80,11 @@ func crashAtEachStage(t *testing.T, id view.NodeID, lines []string) {
 // compareWithCrashed compares the view before a crash with the crashed node: each field that the view
 // shows as durable must still be there, and no other field. need is the lowest level that survives the
 // crash.
-func compareWithCrashed(t *testing.T, where string, v *readyView, left *view.Node, need level) {
+func compareWithCrashed(t *testing.T, where string, v *readystate.Shown, left *view.Node, need readystate.Durability) {
 	t.Helper()
-	rd := v.rd
+	rd := v.Value
 	check := func(field view.ReadyPart, recovered bool) {
-		if shown := v.level(field) >= need; shown != recovered {
+		if shown := v.DurabilityOf(field) >= need; shown != recovered {
 			t.Errorf("%s: the view shows that %v survives: %v, but the crashed node still has it: %v", where, field, shown, recovered)
 		}
 	}
@@ -96,7 +97,7 @@ func compareWithCrashed(t *testing.T, where string, v *readyView, left *view.Nod
 	if s := rd.Snapshot; s != nil {
 		check("Snapshot", left.Disk.Snapshot >= s.Index)
 	}
-	switch r := v.node.Remains(need == onDisk); {
+	switch r := v.Owner.Remains(need == readystate.OnDisk); {
 	case r.Damaged != (left.Failure != nil):
 		t.Errorf("%s: the view has the files as damaged: %v, but the crashed node has the failure %v", where, r.Damaged, left.Failure)
 	case !r.Damaged && r.Snapshot != left.Disk.Snapshot:
@@ -107,10 +108,10 @@ func compareWithCrashed(t *testing.T, where string, v *readyView, left *view.Nod
 // TestACrashAfterTheReadyLosesTheBufferedCommitIndex crashes a follower that has processed a Ready with MustSync false.
 func TestACrashAfterTheReadyLosesTheBufferedCommitIndex(t *testing.T) {
 	v := explainerOf(frameOf(t, 2, script(led, "put x 1", "settle", "crash 2")...))
-	if v.rd.MustSync {
+	if v.Value.MustSync {
 		t.Fatal("the last Ready has MustSync true")
 	}
-	if words, _ := v.durability("HardState"); words != "commit index is lost" {
+	if words, _ := v.SayDurability("HardState"); words != "commit index is lost" {
 		t.Errorf("the view shows the HardState as %q, want lost", words)
 	}
 }
@@ -129,7 +130,7 @@ func TestACrashLeavesASnapshotUnusedUntilTheCommitIndexIsSaved(t *testing.T) {
 	if got, want := v.crashNow(), unused+" The Messages would not be sent."; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
-	if words, safe := v.durability("Snapshot"); safe || words != "not valid yet" {
+	if words, safe := v.SayDurability("Snapshot"); safe || words != "not valid yet" {
 		t.Errorf("the view shows the Snapshot as %q", words)
 	}
 }

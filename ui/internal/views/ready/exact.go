@@ -8,6 +8,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/memo"
+	"raftviz/ui/internal/views/ready/readystate"
 	"raftviz/ui/paint"
 	"raftviz/ui/screen/keyaction"
 )
@@ -15,33 +16,33 @@ import (
 // This file draws the exact Ready: Go's names, raft's values, and a gloss beside them. exactmarks.go has the marks of the stages.
 
 // exactView draws the exact form of the shown Ready.
-type exactView struct{ *readyView }
+type exactView struct{ *readystate.Shown }
 
 // Exact returns the exact form of the Ready that the panes show, or of the one that waits. It returns nil if there is none, and
 // if a lesson asks for it.
-func Exact(f *frame.Frame) *exact.Ready { return exactView{newReadyView(f)}.exact() }
+func Exact(f *frame.Frame) *exact.Ready { return exactView{readystate.Of(f)}.exact() }
 
 func (v exactView) exact() *exact.Ready {
 	type key readyKey
-	isHidden := v.node == nil || v.hidesExact()
-	if isHidden || v.rd != nil && v.rd.IsStart() || v.rd == nil && !v.node.ReadyWaiting {
+	isHidden := v.Owner == nil || v.hidesExact()
+	if isHidden || v.Value != nil && v.Value.IsStart() || v.Value == nil && !v.Owner.ReadyWaiting {
 		return nil
 	}
-	return memo.Get(v.Memo, key{v.Step(v.At), v.node.ID, v.rd}, func() *exact.Ready {
+	return memo.Get(v.Memo, key{v.Step(v.At), v.Owner.ID, v.Value}, func() *exact.Ready {
 		switch {
-		case v.rd == nil:
-			return v.ExactReadies.Waiting(v.At, v.node)
-		case v.taken != nil:
-			return v.ExactReadies.Taken(v.Ready[0].Step, v.taken, v.rd)
+		case v.Value == nil:
+			return v.ExactReadies.Waiting(v.At, v.Owner)
+		case v.Taken != nil:
+			return v.ExactReadies.Taken(v.Ready[0].Step, v.Taken, v.Value)
 		}
-		return v.ExactReadies.Taken(v.At, v.node, v.rd)
+		return v.ExactReadies.Taken(v.At, v.Owner, v.Value)
 	})
 }
 
 // hidesExact reports whether an open question hides the Ready. Unless the step is about it, that includes one that waits,
 // whose exact form says more than its summary.
 func (v exactView) hidesExact() bool {
-	return v.isAskedFor() || v.rd == nil && v.wouldMislead() && !v.LessonDetail.HasExact()
+	return v.IsAskedFor() || v.Value == nil && v.WouldMislead() && !v.LessonDetail.HasExact()
 }
 
 // Columns of the pane.
@@ -78,8 +79,8 @@ type exactPage struct {
 
 // DrawExact draws the whole Ready, as raft has returned it.
 func DrawExact(f *frame.Frame, c grid.Canvas) {
-	v := exactView{newReadyView(f)}
-	t := newTitle(v.readyView, c.W())
+	v := exactView{readystate.Of(f)}
+	t := newTitle(v.Shown, c.W())
 	if f.LessonDetail.HasExact() && f.Zoom == frame.NoPane { // the summary above it has the name
 		t = &title{name: paint.CellOf(paint.Title, v.T("the same Ready, as raft returns it"))}
 	}
@@ -154,17 +155,17 @@ func (v exactView) exactKeys() (pieces []paint.Piece) {
 // drawNoExact says why the pane has no Ready, unless its title does.
 func (v exactView) drawNoExact(c grid.Canvas) {
 	switch {
-	case v.node == nil:
+	case v.Owner == nil:
 	case v.hidesExact():
 		drawAskedFields(c)
-	case v.rd != nil:
+	case v.Value != nil:
 		paint.WriteWrapped(c, exactIndent, 0, paint.Dim, v.T("a start has stages, but no fields"))
-	case v.node.ReadyWaiting:
+	case v.Owner.ReadyWaiting:
 		paint.WriteWrapped(c, exactIndent, 0, paint.Dim, v.T("? not known until it is taken"))
 	case v.Exact.ByTicks && !v.HasOpenQuestion:
-		paint.WriteWrapped(c, exactIndent, 0, paint.Text, v.F("%v has taken no Ready in tick %d.", v.node.ID, v.View().Tick))
-	case v.endsWithoutReady():
-		drawNote(c, exactIndent, explainNoReady(v.readyView))
+		paint.WriteWrapped(c, exactIndent, 0, paint.Text, v.F("%v has taken no Ready in tick %d.", v.Owner.ID, v.View().Tick))
+	case v.EndsWithoutReady():
+		drawNote(c, exactIndent, explainNoReady(v.Shown))
 	}
 }
 
@@ -195,7 +196,7 @@ func (v exactView) fitExact(rd *exact.Ready, width, height int) *exactPage {
 
 // IsFolded reports whether the row of a path stands for several others, in a pane of that size.
 func IsFolded(f *frame.Frame, path string, pane grid.Rect) bool {
-	v := exactView{newReadyView(f)}
+	v := exactView{readystate.Of(f)}
 	rd := v.exact()
 	if rd == nil {
 		return false
@@ -335,7 +336,7 @@ func paintFields(r *exact.Row, fields []exact.Field) (pieces []paint.Piece) {
 
 // drawExactLines draws the lines that fit, around the selected or the marked one. It returns the index of the first.
 func (v exactView) drawExactLines(c grid.Canvas, page *exactPage) (top int) {
-	marks := exactMarker{tracker{v.readyView}}.markRows(page.rows)
+	marks := exactMarker{tracker{v.Shown}}.markRows(page.rows)
 	firstLine := func(row int) int {
 		return slices.IndexFunc(page.lines, func(l exactLine) bool { return l.row == row && l.isFirst })
 	}
@@ -391,4 +392,9 @@ func (v exactView) drawExactLine(c grid.Canvas, page *exactPage, l *exactLine, m
 		}
 		paint.Write(c, x, 0, c.W(), gloss...)
 	}
+}
+
+// drawAskedFields names the fields of a Ready that the reader is to predict.
+func drawAskedFields(c grid.Canvas) {
+	paint.WriteWrapped(c, 3, 0, paint.Dim, "SoftState? HardState? Entries? Messages? CommittedEntries? Snapshot?")
 }

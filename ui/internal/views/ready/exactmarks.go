@@ -8,6 +8,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/views/ready/readystate"
 	"raftviz/ui/paint"
 )
 
@@ -42,7 +43,7 @@ func (m exactMark) besideGloss(gloss string, width int) []paint.Piece {
 // markRows returns the mark of each row.
 func (v exactMarker) markRows(rows exact.Rows) (marks []exactMark) {
 	marks = make([]exactMark, len(rows))
-	if v.rd == nil || v.Walk != nil { // a walk stands within the step, and the marks are those after it
+	if v.Value == nil || v.Walk != nil { // a walk stands within the step, and the marks are those after it
 		return marks
 	}
 	const none = -1
@@ -55,9 +56,9 @@ func (v exactMarker) markRows(rows exact.Rows) (marks []exactMark) {
 		switch {
 		case nextDepth != none:
 			marks[i].isInsideNext = true
-		case r.Part == view.PartReadStates && r.Depth == 0 && len(v.rd.ReadStates) > 0 && !v.rd.Foreign:
+		case r.Part == view.PartReadStates && r.Depth == 0 && len(v.Value.ReadStates) > 0 && !v.Value.Foreign:
 			marks[i] = v.markReads()
-		case r.Stages != nil && v.rd.Foreign:
+		case r.Stages != nil && v.Value.Foreign:
 			marks[i] = v.markInProgram(r.Part)
 		case r.Stages != nil:
 			marks[i] = v.markInStages(r)
@@ -72,10 +73,10 @@ func (v exactMarker) markRows(rows exact.Rows) (marks []exactMark) {
 // pendingSign marks what a stage has handled, and is not safe yet.
 const pendingSign = "○"
 
-func newMark(s state, words paint.Piece) exactMark {
-	m := exactMark{words: words, isNext: s == next}
-	if s != toCome {
-		m.sign = paint.In(looks[s].mark, looks[s].glyph)
+func newMark(s readystate.State, words paint.Piece) exactMark {
+	m := exactMark{words: words, isNext: s == readystate.Next}
+	if s != readystate.ToCome {
+		m.sign = paint.In(readystate.Looks[s].Mark, readystate.Looks[s].Glyph)
 	}
 	return m
 }
@@ -89,26 +90,26 @@ var nextWords = map[view.Stage]say.Word{
 }
 
 func (v exactMarker) markInStages(r *exact.Row) (m exactMark) {
-	stage, first := v.current(), v.state(r.Stages[0])
+	stage, first := v.CurrentStage(), v.StateOf(r.Stages[0])
 	hasRoute := r.Part != view.PartMustSync && r.Part != view.PartResponses
 	if hasRoute {
 		first = v.firstState(r.Part)
 	}
-	isLeftOut := stage == r.Stages[0] && first != next
+	isLeftOut := stage == r.Stages[0] && first != readystate.Next
 	switch {
-	case slices.Contains(r.Stages, stage) && v.state(stage) == next && !isLeftOut:
-		if m = newMark(next, paint.In(paint.Accent, v.Say(nextWords[stage]))); r.Part == view.PartMustSync {
+	case slices.Contains(r.Stages, stage) && v.StateOf(stage) == readystate.Next && !isLeftOut:
+		if m = newMark(readystate.Next, paint.In(paint.Accent, v.Say(nextWords[stage]))); r.Part == view.PartMustSync {
 			m.words = paint.Piece{}
 		}
 	case r.Part == view.PartMustSync:
-	case first == next || first == toCome: // another lane runs first
+	case first == readystate.Next || first == readystate.ToCome: // another lane runs first
 	case !hasRoute:
 		m = newMark(first, paint.Piece{})
 	default:
 		m = v.markOutcome(r.Part, first)
 	}
 	if m.prefersGloss = r.Part == view.PartHardState; r.Part == view.PartCommittedEntries {
-		_, lastChange := v.notation.Survey(v.rd.CommittedEntries)
+		_, lastChange := v.Notation.Survey(v.Value.CommittedEntries)
 		m.prefersGloss = lastChange > 0
 	}
 	return m
@@ -124,15 +125,15 @@ func (v exactMarker) wordsOf(o outcome) paint.Piece {
 
 // markOutcome says what has become of a part whose first stage has run, or will never run. Only what is safe gets the
 // usual sign of a stage that is done.
-func (v exactMarker) markOutcome(part view.ReadyPart, s state) exactMark {
+func (v exactMarker) markOutcome(part view.ReadyPart, s readystate.State) exactMark {
 	words := v.wordsOf(v.outcome(part, s))
 	_, isSafe := v.result(part)
 	switch {
-	case s == done && !isSafe && v.node.Down():
-		s = lost
-	case s == done && words.Style == paint.Bad:
-		s = failed
-	case s == done && words.Style == paint.Warn:
+	case s == readystate.Done && !isSafe && v.Owner.Down():
+		s = readystate.Lost
+	case s == readystate.Done && words.Style == paint.Bad:
+		s = readystate.Failed
+	case s == readystate.Done && words.Style == paint.Warn:
 		return exactMark{sign: paint.In(words.Style, pendingSign), words: words}
 	}
 	return newMark(s, words)
@@ -141,29 +142,29 @@ func (v exactMarker) markOutcome(part view.ReadyPart, s state) exactMark {
 func (v exactMarker) markReads() exactMark {
 	s := v.stateOfReadStates()
 	words := v.wordsOf(v.outcomeOfReads(s))
-	if s == toCome && v.InProgress() && v.current() == view.Publish {
-		s = next
+	if s == readystate.ToCome && v.InProgress() && v.CurrentStage() == view.Publish {
+		s = readystate.Next
 	}
 	return newMark(s, words)
 }
 
 // markInProgram marks a part of another program's Ready. It has no stages, but its next line can name the part.
 func (v exactMarker) markInProgram(part view.ReadyPart) exactMark {
-	if v.node.Kind != view.SteppedProgram {
+	if v.Owner.Kind != view.SteppedProgram {
 		return exactMark{}
 	}
-	if v.InProgress() && strings.Contains(lineOf(*v.rd.Code.Text, v.rd.Code.Next()), "."+string(part)) {
-		m := newMark(next, paint.In(paint.Accent, v.T("the next line names it")))
+	if v.InProgress() && strings.Contains(lineOf(*v.Value.Code.Text, v.Value.Code.Next()), "."+string(part)) {
+		m := newMark(readystate.Next, paint.In(paint.Accent, v.T("the next line names it")))
 		m.prefersGloss = part == view.PartHardState
 		return m
 	}
 	switch isSaved := part == view.PartHardState || part == view.PartEntries; {
-	case !isSaved && part != view.PartMessages || v.seenState(part) != done:
+	case !isSaved && part != view.PartMessages || v.seenState(part) != readystate.Done:
 		return exactMark{}
 	case !isSaved:
-		return newMark(done, paint.In(paint.Good, v.T("sent")))
+		return newMark(readystate.Done, paint.In(paint.Good, v.T("sent")))
 	case hasFsyncedWAL(v.Ready):
-		return newMark(done, paint.In(paint.Good, v.T("saved with an fsync")))
+		return newMark(readystate.Done, paint.In(paint.Good, v.T("saved with an fsync")))
 	}
 	return exactMark{sign: paint.In(paint.Warn, pendingSign), words: paint.In(paint.Warn, v.T("saved without an fsync"))}
 }

@@ -11,6 +11,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/views/ready/readystate"
 )
 
 // TestTheFirstSaveAfterARestartFsyncs has a Ready with a HardState and without MustSync. It is not the first Ready.
@@ -19,15 +20,15 @@ func TestTheFirstSaveAfterARestartFsyncs(t *testing.T) {
 	if got := explainerOf(frameOf(t, 2, lines...)).does(view.SaveWAL); !strings.Contains(got, "and fsyncs, although MustSync is false") {
 		t.Errorf("the stage is explained as %q", got)
 	}
-	if v := explainerOf(frameOf(t, 2, script(lines, "stage 2")...)); !v.walSynced() || v.rd.MustSync {
-		t.Errorf("Ready #%d has MustSync %v, want a fsync without MustSync", v.rd.Number, v.rd.MustSync)
+	if v := explainerOf(frameOf(t, 2, script(lines, "stage 2")...)); !v.walSynced() || v.Value.MustSync {
+		t.Errorf("Ready #%d has MustSync %v, want a fsync without MustSync", v.Value.Number, v.Value.MustSync)
 	}
 }
 
 func TestAStalledNodeOffersNoKeyForAStage(t *testing.T) {
 	f := frameOf(t, 1, script(led, "put x 1", "stall 1 5")...)
 	f.Page = frame.ClusterPage
-	if got, want := (titleMaker{newReadyView(f)}).none(), "it waits, but n1 is stalled for 5 more ticks"; got != want {
+	if got, want := (titleMaker{readystate.Of(f)}).none(), "it waits, but n1 is stalled for 5 more ticks"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
@@ -42,8 +43,8 @@ func TestTheSaveThatEndsASegmentFsyncs(t *testing.T) {
 	if got := explainerOf(frameOf(t, 1, lines...)).does(view.SaveWAL); !strings.Contains(got, "segment is full") {
 		t.Errorf("the stage is explained as %q", got)
 	}
-	if v := explainerOf(frameOf(t, 1, script(lines, "stage 1")...)); !v.walSynced() || v.rd.MustSync {
-		t.Errorf("Ready #%d has MustSync %v, want a fsync without MustSync", v.rd.Number, v.rd.MustSync)
+	if v := explainerOf(frameOf(t, 1, script(lines, "stage 1")...)); !v.walSynced() || v.Value.MustSync {
+		t.Errorf("Ready #%d has MustSync %v, want a fsync without MustSync", v.Value.Number, v.Value.MustSync)
 	}
 }
 
@@ -102,4 +103,4 @@ func TestAStageNamesTheCallThatTheLabAdds(t *testing.T) {
 	}
 }
 
-func explainerOf(f *frame.Frame) explainer { return explainer{newReadyView(f)} }
+func explainerOf(f *frame.Frame) explainer { return explainer{readystate.Of(f)} }

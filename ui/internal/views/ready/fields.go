@@ -12,13 +12,14 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/views/ready/readystate"
 	"raftviz/ui/paint"
 )
 
 // This file makes the fields of the box. lists.go has the values that the notation writes, and route.go the ways.
 
 // fieldMaker makes the fields of the shown Ready, or of the one that waits.
-type fieldMaker struct{ *readyView }
+type fieldMaker struct{ *readystate.Shown }
 
 // verbs say what a program does with a field.
 var verbs = map[view.ReadyPart]say.Word{
@@ -32,11 +33,11 @@ func (v fieldMaker) fields(names []view.ReadyPart) []field {
 	for i, name := range names {
 		d := &all[i]
 		switch {
-		case v.isAskedFor():
+		case v.IsAskedFor():
 			d.absent = forms(paint.CellOf(paint.Accent, "?"))
-		case v.rd == nil:
+		case v.Value == nil:
 			*d = v.waitingField(name)
-		case !v.rd.IsStart():
+		case !v.Value.IsStart():
 			*d = v.takenField(name)
 		}
 		d.name, d.item = name, frame.Item{Kind: frame.ReadyField, Node: v.ReadyNode(), Name: string(name)}
@@ -52,9 +53,9 @@ func (v fieldMaker) fields(names []view.ReadyPart) []field {
 
 // takenField returns the value and the way of a field of the shown Ready.
 func (v fieldMaker) takenField(name view.ReadyPart) (d field) {
-	switch rd := v.rd; name {
+	switch rd := v.Value; name {
 	case view.PartHardState:
-		d.fit = v.hardState(rd.Hard, v.before())
+		d.fit = v.hardState(rd.Hard, v.DiskBefore())
 	case view.PartEntries:
 		d = v.entryField(name, rd.Entries, v.saver())
 	case view.PartMessages:
@@ -71,11 +72,11 @@ func (v fieldMaker) takenField(name view.ReadyPart) (d field) {
 		d.fit = v.readStates()
 	case view.PartMustSync:
 		value := paint.In(paint.Strong, fmt.Sprint(rd.MustSync))
-		d.fit, d.isMinor = forms([]paint.Piece{value, paint.Label(explainer{v.readyView}.whySynced())}, []paint.Piece{value}), true
+		d.fit, d.isMinor = forms([]paint.Piece{value, paint.Label(explainer{v.Shown}.whySynced())}, []paint.Piece{value}), true
 	}
 	if d.fit != nil && v.hasWay(name) {
-		writes, lastChange := v.notation.Survey(v.rd.CommittedEntries)
-		d.way, d.outcome = tracker{v.readyView}.way(name, routeOf(name, writes, lastChange))
+		writes, lastChange := v.Notation.Survey(v.Value.CommittedEntries)
+		d.way, d.outcome = tracker{v.Shown}.way(name, routeOf(name, writes, lastChange))
 	}
 	return d
 }
@@ -84,9 +85,9 @@ func (v fieldMaker) takenField(name view.ReadyPart) (d field) {
 func (v fieldMaker) hasWay(name view.ReadyPart) bool {
 	switch name {
 	case view.PartMessages:
-		return len(v.rd.Messages) > 0
+		return len(v.Value.Messages) > 0
 	case view.PartResponses:
-		return len(v.rd.PeerResponses()) > 0
+		return len(v.Value.PeerResponses()) > 0
 	}
 	return true
 }
@@ -94,16 +95,16 @@ func (v fieldMaker) hasWay(name view.ReadyPart) bool {
 // waitingField returns a field of the Ready that waits: raft has collected its content, and the node has not taken it yet. The
 // field is empty if no Ready waits.
 func (v fieldMaker) waitingField(name view.ReadyPart) (d field) {
-	rd, entries, committed := v.node.OutlineInLog()
-	w := v.node.Waiting
+	rd, entries, committed := v.Owner.OutlineInLog()
+	w := v.Owner.Waiting
 	if rd == nil {
 		return v.unknownField(name)
 	}
 	switch name {
 	case view.PartHardState:
-		d.fit = v.hardState(rd.Hard, hardBefore(v.node))
+		d.fit = v.hardState(rd.Hard, readystate.HardBefore(v.Owner))
 	case view.PartEntries:
-		d.fit = v.waitingEntries(name, entries, v.node)
+		d.fit = v.waitingEntries(name, entries, v.Owner)
 	case view.PartMessages:
 		d.fit = v.waitingMessages(name, w.Messages)
 	case view.PartCommittedEntries:
@@ -121,18 +122,18 @@ func (v fieldMaker) waitingField(name view.ReadyPart) (d field) {
 	}
 	writes, lastChange := 0, uint64(0)
 	if name == view.PartCommittedEntries && committed.Len() > 0 {
-		writes, lastChange = v.notation.SurveyLog(v.node.Log, committed)
+		writes, lastChange = v.Notation.SurveyLog(v.Owner.Log, committed)
 	}
-	d.way, _ = tracker{v.readyView}.way(name, routeOf(name, writes, lastChange))
+	d.way, _ = tracker{v.Shown}.way(name, routeOf(name, writes, lastChange))
 	return d
 }
 
 // unknownField is waitingField if no Ready waits, or if the steps say only that one waits.
 func (v fieldMaker) unknownField(name view.ReadyPart) field {
 	switch {
-	case v.node.ReadyWaiting && !slices.Contains(fiveParts, name):
+	case v.Owner.ReadyWaiting && !slices.Contains(fiveParts, name):
 		return field{absent: forms(paint.CellOf(paint.Faint, "?"))}
-	case v.node.ReadyWaiting:
+	case v.Owner.ReadyWaiting:
 		return field{absent: func(width int) []paint.Piece {
 			return paint.CellOf(paint.Faint, grid.Fit(width, v.T("? not known until it is taken"), v.T("? not known"), "?"))
 		}}
@@ -194,17 +195,17 @@ func (v fieldMaker) softState(s, before *raft.SoftState) func(width int) []paint
 
 // softBefore returns the SoftState that the one of the Ready replaces. If that is not known, it returns the Ready's own.
 func (v fieldMaker) softBefore() *raft.SoftState {
-	if v.taken == nil || v.taken.Ready != v.rd {
-		return v.rd.Soft
+	if v.Taken == nil || v.Taken.Ready != v.Value {
+		return v.Value.Soft
 	}
-	switch n := v.nodeBefore(v.Ready[0]); {
+	switch n := v.NodeBefore(v.Ready[0]); {
 	case n == nil:
 	case n.Waiting != nil && n.Waiting.Soft:
 		return &n.Waiting.SoftBefore
-	case v.rd.Foreign && !n.Unknown.Has(view.FactRole):
+	case v.Value.Foreign && !n.Unknown.Has(view.FactRole):
 		return &raft.SoftState{Lead: uint64(n.Lead), RaftState: raft.StateType(n.Role)}
 	}
-	return v.rd.Soft
+	return v.Value.Soft
 }
 
 // hardState returns the forms of a HardState, nil for an empty one. A value that has changed has its old value before it:
@@ -249,10 +250,10 @@ func joinWith(separator string, texts [][]paint.Piece) (all []paint.Piece) {
 
 // readStates returns the forms of the ReadStates, nil for none.
 func (v fieldMaker) readStates() func(width int) []paint.Piece {
-	if v.node.Kind == view.RecordedProgram {
-		return v.readCount(int(v.rd.RecordedReads))
+	if v.Owner.Kind == view.RecordedProgram {
+		return v.readCount(int(v.Value.RecordedReads))
 	}
-	reads := v.rd.ReadStates
+	reads := v.Value.ReadStates
 	if len(reads) == 0 {
 		return nil
 	}

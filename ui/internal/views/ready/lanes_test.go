@@ -8,6 +8,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/views/ready/codepane"
 	"raftviz/ui/lang"
 )
 
@@ -28,13 +29,13 @@ func TestLanes(t *testing.T) {
 			g := grid.New(120, 38)
 			part := func(x, y, w, h int) grid.Canvas { return g.Canvas().Sub(grid.Rect{X: x, Y: y, W: w, H: h}) }
 			Draw(f, part(0, 0, 100, 7))
-			DrawLoop(f, part(0, 7, 74, 17))
+			codepane.DrawLoop(f, part(0, 7, 74, 17))
 			f.RealSource = true
-			DrawSource(f, part(76, 7, 44, 17))
-			DrawLoop(f, part(0, 24, 80, 2))
-			DrawLoop(f, part(0, 27, 35, 11))
+			codepane.DrawSource(f, part(76, 7, 44, 17))
+			codepane.DrawLoop(f, part(0, 24, 80, 2))
+			codepane.DrawLoop(f, part(0, 27, 35, 11))
 			f.Language = lang.Chinese
-			DrawLoop(f, part(37, 27, 60, 11))
+			codepane.DrawLoop(f, part(37, 27, 60, 11))
 			frametest.RequireEqual(t, g)
 		})
 	}

@@ -23,7 +23,7 @@ func (v fieldMaker) entryField(name view.ReadyPart, entries []raftpb.Entry, save
 	if len(entries) == 0 {
 		return d
 	}
-	d.fit = func(width int) []paint.Piece { return notate.Paint(v.notation.Entries(entries, saver, width)) }
+	d.fit = func(width int) []paint.Piece { return notate.Paint(v.Notation.Entries(entries, saver, width)) }
 	d.items = func() (items []boxItem) {
 		for row := range view.Folded(entries, v.View().HasFill()) {
 			item := frame.Item{Kind: frame.Entry, Node: v.ReadyNode(), Number: row[0].Index, Name: string(name)}
@@ -37,9 +37,9 @@ func (v fieldMaker) entryField(name view.ReadyPart, entries []raftpb.Entry, save
 // entryRow describes a row of view.Folded.
 func (v fieldMaker) entryRow(row []raftpb.Entry) []paint.Piece {
 	if len(row) == 1 {
-		return notate.Paint(v.notation.Entry(&row[0], notate.Whole))
+		return notate.Paint(v.Notation.Entry(&row[0], notate.Whole))
 	}
-	return notate.Paint(v.notation.Entries(row, nil, runWidth))
+	return notate.Paint(v.Notation.Entries(row, nil, runWidth))
 }
 
 // runWidth has room for the range and the count of some no-op entries.
@@ -47,10 +47,10 @@ const runWidth = 40
 
 // saver returns the state of the node before it took the Ready, nil if that step is not known.
 func (v fieldMaker) saver() *view.Node {
-	if v.taken == nil {
+	if v.Taken == nil {
 		return nil
 	}
-	return v.nodeBefore(v.Ready[0])
+	return v.NodeBefore(v.Ready[0])
 }
 
 // writeMessages returns the forms of a list of messages, nil for an empty one.
@@ -58,21 +58,21 @@ func (v fieldMaker) writeMessages(list []*view.Message) func(width int) []paint.
 	switch {
 	case len(list) == 0:
 		return nil
-	case len(list) == 1 && v.isAskedAbout(view.PartMessages):
-		return func(width int) []paint.Piece { return notate.Paint(v.notation.MessageWithHint(list[0], width)) }
+	case len(list) == 1 && v.IsAskedAbout(view.PartMessages):
+		return func(width int) []paint.Piece { return notate.Paint(v.Notation.MessageWithHint(list[0], width)) }
 	}
-	return func(width int) []paint.Piece { return notate.Paint(v.notation.Messages(list, nil, width)) }
+	return func(width int) []paint.Piece { return notate.Paint(v.Notation.Messages(list, nil, width)) }
 }
 
 // outgoingField returns the field Messages. With AsyncStorageWrites, it ends with the messages for the storage threads.
 func (v fieldMaker) outgoingField() field {
 	var threads []view.Lane
 	for _, lane := range []view.Lane{view.AppendLane, view.ApplyLane} {
-		if v.inLanes() && len(v.rd.StagesIn(lane)) > 0 {
+		if v.InLanes() && len(v.Value.StagesIn(lane)) > 0 {
 			threads = append(threads, lane)
 		}
 	}
-	d := field{fit: v.writeMessages(v.rd.Messages)}
+	d := field{fit: v.writeMessages(v.Value.Messages)}
 	if d.fit == nil && threads != nil {
 		d.fit = forms(text(strings.Join(say.Each(threads, view.Lane.Message), ", ")), text(v.F("%d for the storage threads", len(threads))))
 	}
@@ -80,7 +80,7 @@ func (v fieldMaker) outgoingField() field {
 		return d
 	}
 	d.items = func() []boxItem {
-		items := say.Each(v.rd.Messages, v.messageItem)
+		items := say.Each(v.Value.Messages, v.messageItem)
 		for _, lane := range threads {
 			items = append(items, boxItem{text: text(lane.Message() + " → " + v.Say(lane.Title()))})
 		}
@@ -92,13 +92,13 @@ func (v fieldMaker) outgoingField() field {
 // responseField returns the Responses of the MsgStorageAppend, which are the votes and acknowledgements. If some are for other
 // nodes, its value has only these.
 func (v fieldMaker) responseField() (d field) {
-	if !v.inLanes() {
+	if !v.InLanes() {
 		return d
 	}
-	if toPeers := v.rd.PeerResponses(); len(toPeers) > 0 {
-		return field{fit: v.writeMessages(toPeers), items: func() []boxItem { return say.Each(v.rd.Append.Responses, v.messageItem) }}
+	if toPeers := v.Value.PeerResponses(); len(toPeers) > 0 {
+		return field{fit: v.writeMessages(toPeers), items: func() []boxItem { return say.Each(v.Value.Append.Responses, v.messageItem) }}
 	}
-	if own := v.allResponses(); own != "" {
+	if own := v.AllResponses(); own != "" {
 		d.fit = forms(text(own))
 	}
 	return d
@@ -106,7 +106,7 @@ func (v fieldMaker) responseField() (d field) {
 
 // messageItem returns the row of a message. One that a node gives itself has no number, and cannot be selected.
 func (v fieldMaker) messageItem(m *view.Message) boxItem {
-	if m.To == m.From && v.inLanes() {
+	if m.To == m.From && v.InLanes() {
 		return boxItem{text: text(m.Type.String() + " → " + v.Node(m.To))}
 	}
 	item := frame.Item{Kind: frame.Message, Node: v.ReadyNode(), Number: uint64(m.ID)}
@@ -128,11 +128,11 @@ func (v fieldMaker) snapshotField(s *view.Snapshot) field {
 			return paint.CellOf(paint.Faint, "–")
 		}}
 	}
-	whole := notate.Paint(v.notation.Snapshot(s, notate.Whole))
-	if knowsSize := v.rd != nil && v.node.Kind != view.RecordedProgram; knowsSize {
+	whole := notate.Paint(v.Notation.Snapshot(s, notate.Whole))
+	if knowsSize := v.Value != nil && v.Owner.Kind != view.RecordedProgram; knowsSize {
 		whole = append(whole, paint.Label(v.F("  %d bytes", len(s.Data))))
 	}
-	return field{fit: func(width int) []paint.Piece { return forms(whole, notate.Paint(v.notation.Snapshot(s, width)))(width) }}
+	return field{fit: func(width int) []paint.Piece { return forms(whole, notate.Paint(v.Notation.Snapshot(s, width)))(width) }}
 }
 
 // waitingEntries returns the forms of entries that are still in the node's log, nil for none. saver is as in entryField.
@@ -141,7 +141,7 @@ func (v fieldMaker) waitingEntries(name view.ReadyPart, s view.Span, saver *view
 		return nil
 	}
 	return func(width int) []paint.Piece {
-		return notate.PaintWaiting(v.Frame, v.node.ID, name, width, func() notation.Text { return v.notation.EntriesInLog(v.node.Log, s, saver, width) })
+		return notate.PaintWaiting(v.Frame, v.Owner.ID, name, width, func() notation.Text { return v.Notation.EntriesInLog(v.Owner.Log, s, saver, width) })
 	}
 }
 
@@ -151,6 +151,6 @@ func (v fieldMaker) waitingMessages(name view.ReadyPart, counts view.MessageCoun
 		return nil
 	}
 	return func(width int) []paint.Piece {
-		return notate.PaintWaiting(v.Frame, v.node.ID, name, width, func() notation.Text { return v.notation.WaitingMessagesOf(v.node, counts, width) })
+		return notate.PaintWaiting(v.Frame, v.Owner.ID, name, width, func() notation.Text { return v.Notation.WaitingMessagesOf(v.Owner, counts, width) })
 	}
 }

@@ -1,3 +1,4 @@
+// Package ready draws the fields of a node's Ready, as a box and in their exact form, and explains its stages.
 package ready
 
 import (
@@ -6,6 +7,8 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/views/ready/codepane"
+	"raftviz/ui/internal/views/ready/readystate"
 	"raftviz/ui/paint"
 )
 
@@ -15,12 +18,12 @@ import (
 // follow if the box has room.
 func Draw(f *frame.Frame, c grid.Canvas) {
 	if f.LessonDetail.HasStruct() {
-		drawStruct(f, c)
+		codepane.DrawStruct(f, c)
 		return
 	}
-	v := newReadyView(f)
+	v := readystate.Of(f)
 	t := newTitle(v, c.W())
-	if v.node != nil && !v.node.Unobserved() {
+	if v.Owner != nil && !v.Owner.Unobserved() {
 		body := c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1})
 		t.hidden = newBox(v, body.H()).draw(f, body)
 	}
@@ -28,8 +31,8 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 }
 
 // newBox returns the box for a pane with so many rows below its title. The node of the Ready must exist.
-func newBox(v *readyView, height int) *box {
-	b := &box{boxPlan: planBox(v), isPast: v.rd != nil && !v.InProgress(), hasFoot: hasFoot(v), selected: v.Cursors[frame.FieldsPane]}
+func newBox(v *readystate.Shown, height int) *box {
+	b := &box{boxPlan: planBox(v), isPast: v.Value != nil && !v.InProgress(), hasFoot: hasFoot(v), selected: v.Cursors[frame.FieldsPane]}
 	b.selected.Node = v.ReadyNode() // a selected field stays selected when another node acts
 	b.fields = fieldMaker{v}.fields(slices.Concat(fiveParts, b.others))
 	b.isBrowsed = v.Focus == frame.FieldsPane && b.selected.Kind != frame.Nothing
@@ -38,48 +41,28 @@ func newBox(v *readyView, height int) *box {
 	}
 	b.note = noteOf(v, height)
 	switch {
-	case v.isOverview():
+	case v.IsOverview():
 	case v.Zoom == frame.FieldsPane:
-		b.listed, _ = b.lists(func(boxItem) bool { return true })
-		b.hasFoot, b.isBrowsed = false, true
+		b.listsItems, b.isBrowsed = true, true
 	case b.isBrowsed:
 		b.opened = b.selectedList()
-	case v.MarksKind(frame.Entry) || v.MarksKind(frame.Message):
-		listed, rows := b.lists(func(it boxItem) bool { return it.item.Kind != frame.Nothing && v.MarksKind(it.item.Kind) })
-		if rows <= height-len(b.fields)-1 {
-			b.listed = listed
-		}
 	}
 	return b
 }
 
 // planBox returns the fields that the source of the steps has, and those that a lesson needs.
-func planBox(v *readyView) (p boxPlan) {
+func planBox(v *readystate.Shown) (p boxPlan) {
 	p.others = []view.ReadyPart{view.PartSoftState, view.PartReadStates, view.PartMustSync}
-	if v.Settings.Async || v.inLanes() {
+	if v.Settings.Async || v.InLanes() {
 		p.others = slices.Insert(p.others, 0, view.PartResponses)
 	}
 	marked := v.MarkedNames(frame.ReadyField)
 	for _, part := range p.others {
-		if slices.Contains(marked, string(part)) || v.isAskedAbout(part) {
+		if slices.Contains(marked, string(part)) || v.IsAskedAbout(part) {
 			p.named = append(p.named, part)
 		}
 	}
 	return p
-}
-
-// lists returns the fields whose entries or messages are wanted, and the number of rows that they take.
-func (b *box) lists(isWanted func(boxItem) bool) (names []view.ReadyPart, rows int) {
-	const aboveList = 2 // a blank row and the name
-	for _, d := range b.fields {
-		if d.items == nil {
-			continue
-		}
-		if items := d.items(); slices.ContainsFunc(items, isWanted) {
-			names, rows = append(names, d.name), rows+aboveList+len(items)
-		}
-	}
-	return names, rows
 }
 
 // selectedList returns the field that is selected, or that has the selected entry or message. It returns "" for none.
@@ -94,27 +77,27 @@ func (b *box) selectedList() view.ReadyPart {
 }
 
 // hasFoot reports whether the box reserves a row for what a crash would lose.
-func hasFoot(v *readyView) bool {
+func hasFoot(v *readystate.Shown) bool {
 	return v.Page == frame.ReadyPage && v.Program == nil && !v.Recorded()
 }
 
 // showsLoss reports whether the box says what a crash would lose now. It does not if that is unknown or would answer a
 // question, and if the caption says it.
-func showsLoss(v *readyView) bool {
-	n := v.node
+func showsLoss(v *readystate.Shown) bool {
+	n := v.Owner
 	hasFiles := n.Up && !n.Remote && n.Disk != nil && !n.Unknown.Has(view.FactDisk)
 	isInCalls := v.Focus == frame.SourcePane || v.Focus == frame.StagesPane
-	isInCaption := isInCalls && v.InProgress() && v.stageOfItem(v.Cursors[v.Focus]) != view.NoStage
+	isInCaption := isInCalls && v.InProgress() && v.StageOfItem(v.Cursors[v.Focus]) != view.NoStage
 	return hasFiles && !v.HasOpenQuestion && !isInCaption
 }
 
 // noteOf returns the paragraphs that stand beside the empty fields, nil for none.
-func noteOf(v *readyView, height int) []paint.Piece {
-	isIdle := v.rd == nil && !v.node.ReadyWaiting && !v.isAskedFor()
+func noteOf(v *readystate.Shown, height int) []paint.Piece {
+	isIdle := v.Value == nil && !v.Owner.ReadyWaiting && !v.IsAskedFor()
 	switch {
-	case v.isAskedFor():
+	case v.IsAskedFor():
 		return nil
-	case v.endsWithoutReady():
+	case v.EndsWithoutReady():
 		return explainNoReady(v)
 	case isIdle && v.Page == frame.ReadyPage && height > footHeight:
 		return paint.CellOf(paint.Text, v.T("A Ready is raft's list of things to do: save these entries, send these messages, apply what is committed."))
@@ -123,7 +106,7 @@ func noteOf(v *readyView, height int) []paint.Piece {
 }
 
 // explainNoReady names the input that has led to no Ready, and gives the reasons.
-func explainNoReady(v *readyView) []paint.Piece {
+func explainNoReady(v *readystate.Shown) []paint.Piece {
 	note := v.Causes.At(v.At).NoReady(v.ReadyNode())[0]
 	paragraphs := paint.CellOf(paint.Text, v.Say(note.Heading))
 	for _, detail := range note.Details {
@@ -131,3 +114,6 @@ func explainNoReady(v *readyView) []paint.Piece {
 	}
 	return paragraphs
 }
+
+// ShowsWaiting reports whether the box has a Ready that its node has not taken yet.
+func ShowsWaiting(f *frame.Frame) bool { return readystate.Of(f).ShowsWaiting() }

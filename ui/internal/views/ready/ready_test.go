@@ -8,6 +8,8 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/views/ready/codepane"
+	"raftviz/ui/internal/views/ready/readystate"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
 )
@@ -15,9 +17,9 @@ import (
 func TestMain(m *testing.M) { labtest.MainInMemory(m) }
 
 var panes = map[frame.Pane]func(*frame.Frame, grid.Canvas){
-	frame.StagesPane: DrawLoop,
+	frame.StagesPane: codepane.DrawLoop,
 	frame.FieldsPane: Draw,
-	frame.SourcePane: DrawSource,
+	frame.SourcePane: codepane.DrawSource,
 }
 
 // draw draws the panes of the view on a screen of w by h.
@@ -102,10 +104,8 @@ func TestNoReady(t *testing.T) {
 // withoutCode draws the panes. It leaves out the source code, because that is in English.
 func withoutCode(f *frame.Frame, w, h int) *grid.Grid {
 	return frametest.Panes(f, w, h, map[frame.Pane]func(*frame.Frame, grid.Canvas){
-		frame.StagesPane: DrawLoop, frame.FieldsPane: Draw,
+		frame.StagesPane: codepane.DrawLoop, frame.FieldsPane: Draw,
 		frame.SourcePane: func(f *frame.Frame, c grid.Canvas) {
-			v := codeView{newReadyView(f)}
-			paint.Write(c, 0, 0, c.W(), v.otherCode(c.W())...)
 			_, text := Explain(f, f.Cursors[frame.StagesPane])
 			paint.WriteWrapped(c, 0, 1, paint.Text, text)
 		},
@@ -134,7 +134,7 @@ func TestInChinese(t *testing.T) {
 		f := frameOf(t, test.id, test.lines...)
 		stages := []frame.Item{{}}
 		for _, s := range view.Stages() {
-			stages = append(stages, newReadyView(f).stageItem(s))
+			stages = append(stages, readystate.Of(f).StageItem(s))
 		}
 		for _, f.Cursors[frame.StagesPane] = range stages {
 			for _, size := range frametest.Screens {

@@ -9,6 +9,8 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/views/ready/codepane"
+	"raftviz/ui/internal/views/ready/readystate"
 )
 
 // TestSkippedStagesHaveAReason has Readies whose plan does not have some of the stages.
@@ -27,16 +29,16 @@ func TestSkippedStagesHaveAReason(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			v := explainerOf(frameOf(t, 1, test.lines...))
-			if v.state(test.stage) != skipped {
-				t.Fatalf("%v is not skipped; the plan is %v", test.stage, v.rd.Plan)
+			if v.StateOf(test.stage) != readystate.Skipped {
+				t.Fatalf("%v is not skipped; the plan is %v", test.stage, v.Value.Plan)
 			}
 			if got := v.whySkipped(test.stage); got != test.want {
 				t.Errorf("the reason for skipping %v is %q, want %q", test.stage, got, test.want)
 			}
 		})
 	}
-	enough := newReadyView(frameOf(t, 1, script([]string{"cluster seed=5 snapshot=4"}, script(committing[1:], takeReady)...)...))
-	if enough.state(view.TriggerSnapshot) != toCome {
+	enough := readystate.Of(frameOf(t, 1, script([]string{"cluster seed=5 snapshot=4"}, script(committing[1:], takeReady)...)...))
+	if enough.StateOf(view.TriggerSnapshot) != readystate.ToCome {
 		t.Error("more than 4 entries are applied, but the Ready will not trigger a snapshot")
 	}
 }
@@ -45,7 +47,7 @@ func TestSkippedStagesHaveAReason(t *testing.T) {
 func TestTheStageThatRanLastIsShown(t *testing.T) {
 	lines := append(frametest.SendingSnapshot(), "deliver MsgSnap", "stage 3")
 	g := grid.New(80, 1)
-	DrawLoop(frameOf(t, 3, lines...), g.Canvas())
+	codepane.DrawLoop(frameOf(t, 3, lines...), g.Canvas())
 	got := g.Render(grid.Plain())
 	if want := "   ✓ save-snapshot  ▶ save-wal  · apply-snapshot  · append-storage  · send  +1"; !strings.HasPrefix(got, want) {
 		t.Errorf("the row is %q, want %q", got, want)
@@ -55,18 +57,18 @@ func TestTheStageThatRanLastIsShown(t *testing.T) {
 func TestStagesHaveTheirStates(t *testing.T) {
 	for name, test := range map[string]struct {
 		lines []string
-		want  map[view.Stage]state
+		want  map[view.Stage]readystate.State
 	}{
-		"unfinished": {script(committing, "stage 1"), map[view.Stage]state{
-			view.SaveSnapshot: skipped, view.SaveWAL: done, view.AppendStorage: next, view.Send: toCome, view.Advance: toCome}},
-		"finished": {script(committing, "ready 1"), map[view.Stage]state{view.SaveWAL: done, view.Advance: done}},
-		"crashed":  {script(committing, "stage 1", "crash 1"), map[view.Stage]state{view.SaveWAL: done, view.AppendStorage: lost, view.Advance: lost}},
-		"failed":   {script(committing, "fail-disk 1 at save-wal", "stage 1"), map[view.Stage]state{view.SaveWAL: failed, view.AppendStorage: lost}},
+		"unfinished": {script(committing, "stage 1"), map[view.Stage]readystate.State{
+			view.SaveSnapshot: readystate.Skipped, view.SaveWAL: readystate.Done, view.AppendStorage: readystate.Next, view.Send: readystate.ToCome, view.Advance: readystate.ToCome}},
+		"finished": {script(committing, "ready 1"), map[view.Stage]readystate.State{view.SaveWAL: readystate.Done, view.Advance: readystate.Done}},
+		"crashed":  {script(committing, "stage 1", "crash 1"), map[view.Stage]readystate.State{view.SaveWAL: readystate.Done, view.AppendStorage: readystate.Lost, view.Advance: readystate.Lost}},
+		"failed":   {script(committing, "fail-disk 1 at save-wal", "stage 1"), map[view.Stage]readystate.State{view.SaveWAL: readystate.Failed, view.AppendStorage: readystate.Lost}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			v := explainerOf(frameOf(t, 1, test.lines...))
 			for s, want := range test.want {
-				if got := v.state(s); got != want {
+				if got := v.StateOf(s); got != want {
 					t.Errorf("%v is in state %d, want %d", s, got, want)
 				}
 			}
@@ -94,8 +96,8 @@ func TestEveryStageIsExplained(t *testing.T) {
 				f = frameOf(t, id, lines...)
 			}
 			v := explainerOf(f)
-			if v.current() != s {
-				t.Fatalf("the next stage is %v, want %v", v.current(), s)
+			if v.CurrentStage() != s {
+				t.Fatalf("the next stage is %v, want %v", v.CurrentStage(), s)
 			}
 			text := v.sentence(s) + " " + v.crashNow()
 			if !strings.HasPrefix(text, "This stage ") || !strings.Contains(text, "A crash now would lose") {

@@ -11,6 +11,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/views/ready/codepane"
 	"raftviz/ui/lang"
 )
 
@@ -86,14 +87,14 @@ func TestAStepMovesNoFieldOfTheExactReady(t *testing.T) {
 func TestAStepMovesNoLineOfTheLoop(t *testing.T) {
 	f := eventfulRun(t, "")
 	for _, size := range labtest.Sample([][2]int{{56, 12}, {39, 7}, {67, 18}, {46, 14}}, 2) {
-		keepsPlaces(t, f, size[0], size[1], DrawSource, `(saveWAL)\(`, `(send)\(`, `(publish)\(`, `(node.Advance)`)
+		keepsPlaces(t, f, size[0], size[1], codepane.DrawSource, `(saveWAL)\(`, `(send)\(`, `(publish)\(`, `(node.Advance)`)
 	}
 }
 
 func TestAStepMovesNoUsualStageAndNoLane(t *testing.T) {
 	withoutSnapshot := frameOf(t, 1, script(led, "put x 1", "settle", "run 2", "put y 2", "stage 1", "crash 1")...)
-	keepsPlaces(t, withoutSnapshot, 78, 1, DrawLoop, `(save-wal)`, `(send)`, `(publish)`, `(advance)`)
-	keepsPlaces(t, eventfulRun(t, "raft=3.7 async=true"), 60, 12, DrawLoop, `\n   (raft) `, `\n   (append) `, `\n   (apply) `)
+	keepsPlaces(t, withoutSnapshot, 78, 1, codepane.DrawLoop, `(save-wal)`, `(send)`, `(publish)`, `(advance)`)
+	keepsPlaces(t, eventfulRun(t, "raft=3.7 async=true"), 60, 12, codepane.DrawLoop, `\n   (raft) `, `\n   (append) `, `\n   (apply) `)
 }
 
 func TestEachOutcomeFitsItsColumnInEachLanguage(t *testing.T) {
@@ -121,10 +122,4 @@ func TestALowBoxNamesTheFieldsThatItLeavesOut(t *testing.T) {
 		Draw(f, g.Canvas())
 		matches(t, g.Render(grid.Plain()), want)
 	}
-}
-
-func TestALowLoopCountsTheCallsThatItLeavesOut(t *testing.T) {
-	f := frameOf(t, 1, script(led, "put x 1", takeReady)...)
-	matches(t, pane(f, 44, 7), `node.Ready\(\): \+4 calls`)
-	lacks(t, pane(f, 44, 11), `\+\d`)
 }

@@ -9,6 +9,7 @@ import (
 	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/views/ready/readystate"
 )
 
 // This file says whether the stage save-wal fsyncs, and why. etcd's WAL does not get MustSync. It compares the HardState
@@ -16,8 +17,8 @@ import (
 
 // doesSaveWAL is the part of does for the stage save-wal.
 func (v explainer) doesSaveWAL() string {
-	rd, wal, hs := v.rd, v.node.Disk, v.rd.Hard
-	if v.breaksIn(view.SaveWAL, rule.ForgetHardState) {
+	rd, wal, hs := v.Value, v.Owner.Disk, v.Value.Hard
+	if v.BreaksIn(view.SaveWAL, rule.ForgetHardState) {
 		hs = raftpb.HardState{}
 	}
 	data := saved(hs, rd.Entries)
@@ -33,7 +34,7 @@ func (v explainer) doesSaveWAL() string {
 			return v.F("This stage calls WAL.Save with %s. The data stays in the WAL's buffer, although MustSync is true: the WAL has this term and vote already.", data)
 		}
 		return v.F("This stage calls WAL.Save with %s. The data stays in the WAL's buffer. MustSync is false, because %s.", data, v.syncReason())
-	case v.breaksIn(view.SaveWAL, rule.NoFsync):
+	case v.BreaksIn(view.SaveWAL, rule.NoFsync):
 		return v.F("This stage calls WAL.Save with %s, but skips the fsync. The data stays in the OS cache.", data)
 	case rd.MustSync:
 		return v.F("This stage calls WAL.Save with %s and fsyncs. MustSync is true, because %s.", data, v.syncReason())
@@ -49,13 +50,13 @@ func (v explainer) doesSaveWAL() string {
 
 // syncsChange reports whether a live node of this process fsyncs the Ready's HardState for a change of the members.
 func (v explainer) syncsChange() bool {
-	savesCommit := !raft.IsEmptyHardState(v.rd.Hard) && !v.breaksIn(view.SaveWAL, rule.ForgetHardState)
-	canSync := v.Live && !v.node.Remote && !v.breaksIn(view.SaveWAL, rule.NoFsync)
-	return savesCommit && canSync && v.commitsChange()
+	savesCommit := !raft.IsEmptyHardState(v.Value.Hard) && !v.BreaksIn(view.SaveWAL, rule.ForgetHardState)
+	canSync := v.Live && !v.Owner.Remote && !v.BreaksIn(view.SaveWAL, rule.NoFsync)
+	return savesCommit && canSync && v.CommitsChange()
 }
 
 // responsesWait reports whether the Ready has a MsgStorageAppend with responses, which is always fsynced.
-func (v explainer) responsesWait() bool { return slices.Contains(v.rd.Plan, view.SendResponses) }
+func (v explainer) responsesWait() bool { return slices.Contains(v.Value.Plan, view.SendResponses) }
 
 // flushes reports whether WAL.Save writes its buffer to the file and fsyncs, if the segment is not full.
 func flushes(wal *view.Disk, hs raftpb.HardState, entries []raftpb.Entry) bool {
@@ -68,12 +69,12 @@ func flushes(wal *view.Disk, hs raftpb.HardState, entries []raftpb.Entry) bool {
 
 // whySynced explains the value of MustSync, or why the WAL has fsynced without it.
 func (v explainer) whySynced() string {
-	wal := v.before()
-	if saved := v.ran[view.SaveWAL]; v.inLanes() && saved != nil {
-		wal = v.nodeBefore(saved).Disk
+	wal := v.DiskBefore()
+	if saved := v.Ran[view.SaveWAL]; v.InLanes() && saved != nil {
+		wal = v.NodeBefore(saved).Disk
 	}
 	switch {
-	case v.rd.MustSync || v.rd.Foreign || !v.walSynced():
+	case v.Value.MustSync || v.Value.Foreign || !v.walSynced():
 		return v.F("  because %s", v.syncReason())
 	case v.responsesWait():
 		return v.T("  but fsynced, because responses wait for the save")
@@ -81,9 +82,9 @@ func (v explainer) whySynced() string {
 		return v.T("  but a live node fsyncs the commit of a change")
 	case wal.JustOpened:
 		return v.T("  but fsynced, because the WAL was just opened")
-	case flushes(wal, v.rd.Hard, nil):
+	case flushes(wal, v.Value.Hard, nil):
 		return v.T("  but fsynced, because the WAL had another term or vote")
-	case v.rd.Snapshot != nil:
+	case v.Value.Snapshot != nil:
 		return v.T("  but the lab fsyncs after a snapshot")
 	}
 	return v.T("  but fsynced, because a segment was full")
@@ -91,21 +92,21 @@ func (v explainer) whySynced() string {
 
 // walSynced reports whether the stage save-wal has run and fsynced.
 func (v explainer) walSynced() bool {
-	e := eventOf(v.ran[view.SaveWAL], view.SavedWAL)
+	e := readystate.EventOf(v.Ran[view.SaveWAL], view.SavedWAL)
 	return e != nil && e.Synced
 }
 
 // syncReason returns why MustSync is true or false: see raft.MustSync in raft's node.go.
 func (v explainer) syncReason() string {
-	hs := v.rd.Hard
+	hs := v.Value.Hard
 	switch {
-	case len(v.rd.Entries) > 0:
+	case len(v.Value.Entries) > 0:
 		return v.T("there are Entries")
-	case !v.rd.MustSync && v.rd.Snapshot != nil:
+	case !v.Value.MustSync && v.Value.Snapshot != nil:
 		return v.T("raft does not count a Snapshot")
-	case !v.rd.MustSync && raft.IsEmptyHardState(hs):
+	case !v.Value.MustSync && raft.IsEmptyHardState(hs):
 		return v.T("there is nothing to save")
-	case !v.rd.MustSync:
+	case !v.Value.MustSync:
 		return v.T("only the commit index is new")
 	}
 	switch term, vote := v.voteBefore(); {
@@ -122,19 +123,19 @@ func (v explainer) syncReason() string {
 // voteBefore returns the term and the vote with which raft has compared those of the Ready. The node had them when it took
 // the last Ready for which it has called Advance, or at its start. Only in a correct loop, they are those on its disk.
 func (v explainer) voteBefore() (term uint64, vote view.NodeID) {
-	if v.taken != nil && v.taken.Kind != view.RecordedProgram {
-		advanced := v.rd.Async // raft then compares with the last Ready
+	if v.Taken != nil && v.Taken.Kind != view.RecordedProgram {
+		advanced := v.Value.Async // raft then compares with the last Ready
 		for i := v.Ready[0].Step - 1; i >= max(v.Oldest, v.At-frame.LookBack); i-- {
 			s := v.Step(i)
-			if s.Node != v.node.ID {
+			if s.Node != v.Owner.ID {
 				continue
 			}
-			if advanced && s.Kind == view.KindTake || eventOf(s, view.Started) != nil {
+			if advanced && s.Kind == view.KindTake || readystate.EventOf(s, view.Started) != nil {
 				n := s.View.Node(s.Node)
 				return n.Term, n.Vote
 			}
-			advanced = advanced || eventOf(s, view.Advanced) != nil
+			advanced = advanced || readystate.EventOf(s, view.Advanced) != nil
 		}
 	}
-	return v.before().Term, v.before().Vote
+	return v.DiskBefore().Term, v.DiskBefore().Vote
 }

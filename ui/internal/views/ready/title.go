@@ -7,6 +7,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/offer"
+	"raftviz/ui/internal/views/ready/readystate"
 	"raftviz/ui/paint"
 	"raftviz/ui/screen/keyaction"
 )
@@ -65,47 +66,38 @@ func writeInBorder(c grid.Canvas, x, end int, pieces []paint.Piece) {
 }
 
 // titleMaker has the words of a title.
-type titleMaker struct{ *readyView }
+type titleMaker struct{ *readystate.Shown }
 
 // newTitle returns the title for a pane of that width.
-func newTitle(shown *readyView, width int) *title {
+func newTitle(shown *readystate.Shown, width int) *title {
 	v := titleMaker{shown}
-	t := &title{name: v.name(), remarkX: titleX + len("Ready #10") + grid.Width(v.F(" of %s", "")) + v.NodeWidth() + titleGap}
-	if v.Pinned && !v.NoKeys && v.Lesson == nil && !v.isOverview() { // a lesson pins by itself, and the overview has boxes
+	t := &title{name: v.ReadyName(), remarkX: titleX + len("Ready #10") + grid.Width(v.F(" of %s", "")) + v.NodeWidth() + titleGap}
+	if v.Pinned && !v.NoKeys && v.Lesson == nil && !v.IsOverview() { // a lesson pins by itself, and the overview has boxes
 		pin := paint.In(paint.Accent, v.T(" (pinned)"))
 		t.name, t.remarkX = append(t.name, pin), t.remarkX+grid.Width(pin.Text)
 	}
-	if v.rd == nil && !v.canBeTaken() {
+	if v.Value == nil && !v.canBeTaken() {
 		t.remark = func(room int) []paint.Piece { return paint.CellOf(paint.Dim, grid.FirstClause(v.none(), room)) }
 		return t
 	}
 	room := v.statusRoom(width)
 	t.remark, t.status, t.statusX = v.cause, v.status(room), width-titleX-room
-	if width < minStatusTitle && v.rd != nil && v.node.Up && v.ShowsStages {
+	if width < minStatusTitle && v.Value != nil && v.Owner.Up && v.ShowsStages {
 		t.status = nil
 	}
 	return t
 }
 
-// name returns the number of the Ready, and its node.
-func (v titleMaker) name() []paint.Piece {
-	name := "Ready"
-	if v.rd != nil && !v.rd.IsStart() {
-		name = fmt.Sprintf("Ready #%d", v.rd.Number)
-	}
-	return []paint.Piece{paint.In(paint.Title, name), paint.Label(v.F(" of %s", v.Node(v.ReadyNode())))}
-}
-
 // canBeTaken reports whether a Ready waits, and nothing keeps its node from taking it.
 func (v titleMaker) canBeTaken() bool {
-	n := v.node
-	if n == nil || !n.Up || !n.ReadyWaiting || v.isAskedFor() {
+	n := v.Owner
+	if n == nil || !n.Up || !n.ReadyWaiting || v.IsAskedFor() {
 		return false
 	}
 	isElsewhere := n.Kind == view.RecordedProgram || n.Unobserved() || n.Remote
-	isBlocked := n.Loop == view.EmptyLoop || n.StalledTicks > 0 || v.panicsAtReady()
+	isBlocked := n.Loop == view.EmptyLoop || n.StalledTicks > 0 || v.PanicsAtReady()
 	lanesHaveWork := n.Threads != nil && (n.BusyLane() != view.NoLane || n.HasResponses())
-	return !isElsewhere && !isBlocked && !lanesHaveWork && !v.endsWithoutReady()
+	return !isElsewhere && !isBlocked && !lanesHaveWork && !v.EndsWithoutReady()
 }
 
 // statusRoom returns the columns for the status in a title of that width.
@@ -122,34 +114,34 @@ func (v titleMaker) statusRoom(width int) int {
 // status says how far the node is with the Ready, in the longest form that has room.
 func (v titleMaker) status(room int) []paint.Piece {
 	switch {
-	case v.rd == nil:
+	case v.Value == nil:
 		return paint.CellOf(paint.Accent, v.T("it waits"))
 	case v.InProgress():
 		return v.progress(room)
-	case !v.node.Up && v.node.Removed && v.node.Failure == nil:
-		return paint.CellOf(paint.Dim, v.F("%v was removed", v.node.ID))
-	case v.isUnfinished():
-		forms := []string{v.F("✗ not done: %s %s", v.Node(v.node.ID), v.whyDown())}
-		if stage := v.stoppedAt(); !v.ShowsStages && !v.rd.Foreign && stage != view.NoStage {
-			forms = append(forms, looks[lost].glyph+" "+stage.String())
+	case !v.Owner.Up && v.Owner.Removed && v.Owner.Failure == nil:
+		return paint.CellOf(paint.Dim, v.F("%v was removed", v.Owner.ID))
+	case v.IsUnfinished():
+		forms := []string{v.F("✗ not done: %s %s", v.Node(v.Owner.ID), v.WhyDown())}
+		if stage := v.StoppedAt(); !v.ShowsStages && !v.Value.Foreign && stage != view.NoStage {
+			forms = append(forms, readystate.Looks[readystate.Lost].Glyph+" "+stage.String())
 		}
 		return paint.CellOf(paint.Bad, grid.Fit(room, append(forms, v.T("✗ not done"))...))
-	case !v.node.Up:
-		return paint.CellOf(paint.Bad, v.F("✗ %v is down", v.node.ID))
+	case !v.Owner.Up:
+		return paint.CellOf(paint.Bad, v.F("✗ %v is down", v.Owner.ID))
 	}
 	return v.doneStatus(room)
 }
 
 // progress is status for a Ready in progress. The stages of a user's program are not known.
 func (v titleMaker) progress(room int) []paint.Piece {
-	if v.rd.Foreign {
+	if v.Value.Foreign {
 		return paint.CellOf(paint.Accent, v.T("in progress"))
 	}
-	at, stage := len(v.plan())-len(v.node.StagesLeftOf(v.rd))+1, v.current()
+	at, stage := len(v.Plan())-len(v.Owner.StagesLeftOf(v.Value))+1, v.CurrentStage()
 	if stage != view.NoStage && room == stageWidth {
-		return paint.CellOf(paint.Accent, looks[next].glyph+" "+stage.String())
+		return paint.CellOf(paint.Accent, readystate.Looks[readystate.Next].Glyph+" "+stage.String())
 	}
-	count := []paint.Piece{paint.Label(v.T("stage ")), paint.In(paint.AccentStrong, fmt.Sprint(at)), paint.Label(v.F(" of %d", len(v.plan())))}
+	count := []paint.Piece{paint.Label(v.T("stage ")), paint.In(paint.AccentStrong, fmt.Sprint(at)), paint.Label(v.F(" of %d", len(v.Plan())))}
 	if stage == view.NoStage || room < wideStatus {
 		return count
 	}
@@ -163,7 +155,7 @@ func (v titleMaker) doneStatus(room int) []paint.Piece {
 		return paint.CellOf(paint.Good, grid.Fit(room, v.F("✓ done in tick %d", v.Ready[0].Tick), v.F("✓ in tick %d", v.Ready[0].Tick), "✓"))
 	case v.KeepsReady:
 		return paint.CellOf(paint.Good, grid.Fit(room, v.T("✓ done, then only heartbeats"), v.T("✓ now idle")))
-	case v.node.ReadyWaiting:
+	case v.Owner.ReadyWaiting:
 		return paint.CellOf(paint.Accent, grid.Fit(room, v.T("✓ done, the next Ready waits"), v.T("✓ next waits")))
 	}
 	return paint.CellOf(paint.Good, v.T("✓ done"))
@@ -172,22 +164,22 @@ func (v titleMaker) doneStatus(room int) []paint.Piece {
 // none returns why there is no Ready to show.
 func (v titleMaker) none() string {
 	switch {
-	case v.isAskedFor():
+	case v.IsAskedFor():
 		return "?"
-	case v.node == nil:
+	case v.Owner == nil:
 		return v.T("no such node")
-	case v.node.Kind == view.RecordedProgram:
+	case v.Owner.Kind == view.RecordedProgram:
 		return v.T("no recorded Ready")
-	case v.node.Unobserved():
-		return v.F("%v runs in another process, so its Readies are not known here", v.node.ID)
-	case v.node.Removed && !v.node.Up:
-		return v.F("%v was removed", v.node.ID)
-	case v.node.Remote:
+	case v.Owner.Unobserved():
+		return v.F("%v runs in another process, so its Readies are not known here", v.Owner.ID)
+	case v.Owner.Removed && !v.Owner.Up:
+		return v.F("%v was removed", v.Owner.ID)
+	case v.Owner.Remote:
 		return v.noneElsewhere()
-	case cannotStart(v.node):
-		return v.F("%v is down, and cannot start from its files", v.node.ID)
-	case !v.node.Up:
-		return v.F("%v is down: %s starts it again", v.node.ID, v.nodeKey(keyaction.Restart, "R"))
+	case cannotStart(v.Owner):
+		return v.F("%v is down, and cannot start from its files", v.Owner.ID)
+	case !v.Owner.Up:
+		return v.F("%v is down: %s starts it again", v.Owner.ID, v.nodeKey(keyaction.Restart, "R"))
 	}
 	return v.noneWhileUp()
 }
@@ -195,17 +187,17 @@ func (v titleMaker) none() string {
 // noneWhileUp is none for a node that runs here.
 func (v titleMaker) noneWhileUp() string {
 	switch {
-	case v.endsWithoutReady():
+	case v.EndsWithoutReady():
 		return v.T("this step has led to no Ready")
-	case v.node.Loop == view.EmptyLoop:
-		return v.F("%v: %s", v.node.ID, v.node.LoopGap())
-	case v.node.Threads != nil && (v.node.BusyLane() != view.NoLane || v.node.HasResponses()):
+	case v.Owner.Loop == view.EmptyLoop:
+		return v.F("%v: %s", v.Owner.ID, v.Owner.LoopGap())
+	case v.Owner.Threads != nil && (v.Owner.BusyLane() != view.NoLane || v.Owner.HasResponses()):
 		return v.T("its lanes have work")
-	case v.node.StalledTicks > 0 && v.node.ReadyWaiting:
-		return v.F("it waits, but %s", v.stall())
-	case v.node.StalledTicks > 0:
-		return v.F("no Ready: %s", v.stall())
-	case v.panicsAtReady():
+	case v.Owner.StalledTicks > 0 && v.Owner.ReadyWaiting:
+		return v.F("it waits, but %s", v.SayStall())
+	case v.Owner.StalledTicks > 0:
+		return v.F("no Ready: %s", v.SayStall())
+	case v.PanicsAtReady():
 		return v.T("it waits, but raft 3.7 panics when it is taken: an Advance is missing")
 	}
 	if v.HasOpenQuestion {
@@ -223,10 +215,15 @@ func cannotStart(n *view.Node) bool {
 // noneElsewhere is none for a node of another process, on which no key acts.
 func (v titleMaker) noneElsewhere() string {
 	switch {
-	case !v.node.Up:
-		return v.F("%v, of another process, is down", v.node.ID)
-	case v.node.ReadyWaiting:
+	case !v.Owner.Up:
+		return v.F("%v, of another process, is down", v.Owner.ID)
+	case v.Owner.ReadyWaiting:
 		return v.T("it waits, in another process")
 	}
 	return v.T("no Ready: raft has nothing to do")
+}
+
+// nodeKey is Key for an action on the Ready's node. While the cluster plays, the key can act on another node.
+func (v titleMaker) nodeKey(action keyaction.ID, usual string) string {
+	return v.KeyIf(v.ReadyNode() == v.Selected, action.Name(), usual)
 }

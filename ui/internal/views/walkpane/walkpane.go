@@ -1,5 +1,5 @@
 // Package walkpane draws what a user's program has recorded: the calls and the variables beside a walk through its lines, its
-// goroutines, and its store. Package ready draws the code.
+// goroutines, and its store. Package codepane draws the code.
 package walkpane
 
 import (

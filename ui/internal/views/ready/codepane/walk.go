@@ -1,4 +1,4 @@
-package ready
+package codepane
 
 import (
 	"fmt"
@@ -8,6 +8,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/linewalk"
+	"raftviz/ui/internal/views/ready/readystate"
 	"raftviz/ui/internal/views/walkpane"
 	"raftviz/ui/paint"
 )
@@ -24,12 +25,12 @@ func (v codeView) walkListing(l listing) listing {
 		r := codeRow{number: number, text: v.Program.Text(part.File, number)}
 		var changes []paint.Piece
 		if number == now.Line {
-			r.state, r.hasMark, r.isPresent = next, true, true
+			r.state, r.hasMark, r.isPresent = readystate.Next, true, true
 			if now.IsFatal {
-				r.state = lost
+				r.state = readystate.Lost
 			}
 		} else if line := ran[number]; line != nil {
-			r.state, r.hasMark, changes = done, true, walkpane.Changes(v.Frame, line.Changes())
+			r.state, r.hasMark, changes = readystate.Done, true, walkpane.Changes(v.Frame, line.Changes())
 		}
 		l.addWrapped(r, changes)
 	}
@@ -70,9 +71,9 @@ func (p *steppedCode) markInnerLines(s *view.Step, statement int) {
 		case l.Line < statement: // the loop has begun its next round
 			return
 		case l.IsFatal:
-			p.states[l.Line] = lost
+			p.states[l.Line] = readystate.Lost
 		default:
-			p.states[l.Line] = done
+			p.states[l.Line] = readystate.Done
 		}
 	}
 }

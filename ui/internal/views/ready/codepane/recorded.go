@@ -1,4 +1,4 @@
-package ready
+package codepane
 
 import (
 	"slices"
@@ -10,20 +10,21 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/views/ready/readystate"
 	"raftviz/ui/paint"
 )
 
 // DrawRecorded draws what another program has done with its Ready. In a low pane, a stepped program has its marked line instead.
 func DrawRecorded(f *frame.Frame, c grid.Canvas) {
 	if f.Program != nil && c.H() <= 2 {
-		codeView{newReadyView(f)}.steppedCode().drawPresentLine(c)
+		codeView{readystate.Of(f)}.steppedCode().drawPresentLine(c)
 		return
 	}
 	body := paint.Heading(c, paint.CellOf(paint.Title, f.T("what the program did")))
 	list := actions{width: body.W(), labelWidth: len("+100.123ms ")}
 	if f.Program != nil {
 		list.labelWidth = len(":1000 ")
-		codeView{newReadyView(f)}.listStatements(&list)
+		codeView{readystate.Of(f)}.listStatements(&list)
 	} else if rd := f.ShownReady(); rd != nil {
 		listRecorded(f, rd, &list)
 	}

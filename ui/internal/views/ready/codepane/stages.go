@@ -1,4 +1,4 @@
-package ready
+package codepane
 
 import (
 	"fmt"
@@ -7,26 +7,29 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/views/ready/readystate"
 	"raftviz/ui/paint"
 	"raftviz/ui/screen/keyaction"
 )
 
 // DrawLoop draws the names and the states of a Ready's stages, for a screen that has no room for their code.
-func DrawLoop(f *frame.Frame, c grid.Canvas) { stageView{newReadyView(f), frame.StagesPane}.draw(c) }
+func DrawLoop(f *frame.Frame, c grid.Canvas) { stageView{readystate.Of(f), frame.StagesPane}.draw(c) }
 
 // stageView draws the stages into a pane.
 type stageView struct {
-	*readyView
+	*readystate.Shown
 	pane frame.Pane
 }
 
 // draw draws the lanes of a node, or else its stages side by side and without a title. The pane of the fields has one.
 func (v stageView) draw(c grid.Canvas) {
 	switch {
-	case v.hasLanes():
+	case v.HasLanes():
 		v.drawLanes(c)
-	case v.node != nil:
-		drawStageNames(v.Frame, v.pane, c, v.arrange(c.W(), c.H()))
+	case v.Owner != nil:
+		for _, name := range v.arrange(c.W(), c.H()) {
+			name.draw(v.Frame, v.pane, c)
+		}
 	}
 }
 
@@ -34,7 +37,7 @@ func (v stageView) draw(c grid.Canvas) {
 type stageName struct {
 	x, y int
 	text string
-	look look
+	look readystate.Look
 	// item is zero for a count of the stages that have no room. canBeSelected is set for a stage that the Ready runs.
 	item                  frame.Item
 	canBeSelected, isNext bool
@@ -52,7 +55,7 @@ func isRare(s view.Stage) bool {
 // one. A Ready with other stages has a list.
 func (v stageView) arrange(width, rows int) []stageName {
 	const forKey = 18 // a single row ends with a key
-	all, roomOfAll := withMissing(v.loop()), width-stagesX-1
+	all, roomOfAll := readystate.WithMissing(v.LoopOfReady()), width-stagesX-1
 	if rows == 1 {
 		roomOfAll -= forKey
 	}
@@ -61,12 +64,12 @@ func (v stageView) arrange(width, rows int) []stageName {
 		places = flow(slices.DeleteFunc(all, isRare), width-stagesX-1, glyphWidth)
 	}
 	switch {
-	case height(places) <= rows && (v.rd == nil || v.hasPlaces(places)):
+	case height(places) <= rows && (v.Value == nil || v.hasPlaces(places)):
 		return v.nameAll(places)
-	case v.rd == nil:
+	case v.Value == nil:
 		return nil
 	}
-	if places = flow(v.plan(), width-stagesX-1, glyphWidth); height(places) <= rows {
+	if places = flow(v.Plan(), width-stagesX-1, glyphWidth); height(places) <= rows {
 		return v.namePlan(places, 0)
 	}
 	return v.line(width)
@@ -74,7 +77,7 @@ func (v stageView) arrange(width, rows int) []stageName {
 
 // hasPlaces reports whether the stages of the Ready are among some places, in their order.
 func (v stageView) hasPlaces(places []place) bool {
-	left := v.plan()
+	left := v.Plan()
 	for _, p := range places {
 		if len(left) > 0 && left[0] == p.Stage {
 			left = left[1:]
@@ -87,13 +90,13 @@ func (v stageView) hasPlaces(places []place) bool {
 func (v stageView) nameAll(places []place) []stageName {
 	names := make([]stageName, len(places))
 	for i, p := range places {
-		s := skipped
-		if v.rd != nil && slices.Contains(v.plan(), p.Stage) {
-			s = v.stateAt(slices.Index(v.plan(), p.Stage))
+		s := readystate.Skipped
+		if v.Value != nil && slices.Contains(v.Plan(), p.Stage) {
+			s = v.StateAt(slices.Index(v.Plan(), p.Stage))
 		}
 		names[i] = v.name(p, s)
-		if v.rd == nil {
-			names[i].look.glyph = ""
+		if v.Value == nil {
+			names[i].look.Glyph = ""
 		}
 	}
 	return names
@@ -103,69 +106,46 @@ func (v stageView) nameAll(places []place) []stageName {
 func (v stageView) namePlan(places []place, first int) []stageName {
 	names := make([]stageName, len(places))
 	for i, p := range places {
-		names[i] = v.name(p, v.stateAt(first+i))
+		names[i] = v.name(p, v.StateAt(first+i))
 	}
 	return names
 }
 
-func (v stageView) name(p place, s state) stageName {
-	return stageName{x: stagesX + p.x, y: p.y, text: v.nameStage(p.Stage), look: looks[s], item: v.stageItem(p.Stage), canBeSelected: s != skipped, isNext: s == next}
+func (v stageView) name(p place, s readystate.State) stageName {
+	return stageName{x: stagesX + p.x, y: p.y, text: v.nameStage(p.Stage), look: readystate.Looks[s], item: v.StageItem(p.Stage), canBeSelected: s != readystate.Skipped, isNext: s == readystate.Next}
 }
 
-// line places a plan that is too long for its row. It counts the stages without room: the first ones that are done, except for
-// the newest one, and then the last ones.
+// line places a plan that is too long for its row. It begins with the newest stage that is done, and counts those without room.
 func (v stageView) line(width int) []stageName {
 	const countWidth = len("+2  ")
-	plan, first, x, room := v.plan(), 0, 0, width-stagesX-1
-	for first+1 < len(plan) && x+lineWidth(plan[first:]) > room && v.stateAt(first+1) == done {
-		first, x = first+1, countWidth
+	plan, first := v.Plan(), 0
+	for first+1 < len(plan) && v.StateAt(first+1) == readystate.Done {
+		first++
 	}
-	end := len(plan)
-	if x+lineWidth(plan[first:]) > room {
-		for end > first+1 && x+lineWidth(plan[first:end])+countWidth > room {
-			end--
-		}
-	}
-	places := flow(plan[first:end], width*len(plan), glyphWidth)
-	for i := range places {
-		places[i].x += x
-	}
+	indent := min(first, 1) * countWidth
+	places := flow(plan[first:], width-stagesX-indent-countWidth, glyphWidth)
+	places = slices.DeleteFunc(places, func(p place) bool { return p.y > 0 })
 	names := v.namePlan(places, first)
-	count := func(x, stages int) {
-		if stages > 0 {
-			names = append(names, stageName{x: stagesX + x, text: fmt.Sprint("+", stages), look: looks[toCome]})
+	for i := range names {
+		names[i].x += indent
+	}
+	last := names[len(names)-1]
+	for x, hidden := range map[int]int{stagesX: first, last.x + glyphWidth + len(last.text) + 2: len(plan) - first - len(places)} {
+		if hidden > 0 {
+			names = append(names, stageName{x: x, text: fmt.Sprint("+", hidden), look: readystate.Looks[readystate.ToCome]})
 		}
 	}
-	count(0, first)
-	count(x+lineWidth(plan[first:end])+2, len(plan)-end)
 	return names
-}
-
-// lineWidth returns the number of columns that the stages need in one row. Each has a glyph before
-// it, and there are two blanks between two stages.
-func lineWidth(stages []view.Stage) int {
-	n := -2
-	for _, s := range stages {
-		n += 4 + len(s.String())
-	}
-	return n
-}
-
-// drawStageNames draws the names, and lets the user select them in a pane.
-func drawStageNames(f *frame.Frame, pane frame.Pane, c grid.Canvas, names []stageName) {
-	for _, n := range names {
-		n.draw(f, pane, c)
-	}
 }
 
 func (n stageName) draw(f *frame.Frame, pane frame.Pane, c grid.Canvas) {
 	if n.item.Kind == frame.Nothing {
-		c.Text(n.x, n.y, n.look.name, n.text)
+		c.Text(n.x, n.y, n.look.Name, n.text)
 		return
 	}
 	area := grid.Rect{X: n.x + glyphWidth, Y: n.y, W: len(n.text), H: 1}
-	c.Text(n.x, n.y, n.look.mark, n.look.glyph)
-	c.Text(area.X, n.y, n.look.name, n.text)
+	c.Text(n.x, n.y, n.look.Mark, n.look.Glyph)
+	c.Text(area.X, n.y, n.look.Name, n.text)
 	if !n.canBeSelected {
 		f.Locate(c, area, n.item)
 		return

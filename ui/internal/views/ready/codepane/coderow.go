@@ -1,4 +1,4 @@
-package ready
+package codepane
 
 import (
 	"cmp"
@@ -11,6 +11,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/code/nodecode"
+	"raftviz/ui/internal/views/ready/readystate"
 	"raftviz/ui/paint"
 )
 
@@ -30,7 +31,7 @@ type codeRow struct {
 	// remark stands at the end of the row.
 	remark string
 	// state counts if hasMark is set.
-	state   state
+	state   readystate.State
 	hasMark bool
 	// isPresent is set for the line that a step has just run, or that runs next.
 	isPresent, isFaint bool
@@ -74,12 +75,12 @@ func (r codeRow) draw(c grid.Canvas, x, shift int) {
 		shown = highlight(pieces[:0], text)
 	}
 	end = paint.Write(code, from, 0, end, shown...)
-	if r.isFaint || r.hasMark && r.state == skipped {
+	if r.isFaint || r.hasMark && r.state == readystate.Skipped {
 		code.Restyle(func(grid.Style) grid.Style { return paint.Faint })
 	}
 	code.Text(end+1, 0, paint.Dim, r.remark)
 	if r.hasMark {
-		code.Text(0, 0, looks[r.state].mark, looks[r.state].glyph)
+		code.Text(0, 0, readystate.Looks[r.state].Mark, readystate.Looks[r.state].Glyph)
 	}
 	if r.isPresent {
 		code.Select()

@@ -1,4 +1,4 @@
-package ready
+package codepane
 
 import (
 	"reflect"
@@ -29,8 +29,8 @@ var fieldComments = map[string]say.Word{
 // asInRaft spells the types as package raft does.
 var asInRaft = strings.NewReplacer("raftpb.", "pb.", "raft.", "")
 
-// drawStruct draws the fields that the library declares, in their order.
-func drawStruct(f *frame.Frame, c grid.Canvas) {
+// DrawStruct draws the fields that the library declares, in their order.
+func DrawStruct(f *frame.Frame, c grid.Canvas) {
 	const codeColumn, fieldColumn, commentColumn = 3, 7, 37
 	body := paint.Heading(c, paint.CellOf(paint.Title, "raft/node.go"))
 	paint.Write(body, codeColumn, 0, c.W(), highlight(nil, "type Ready struct {")...)

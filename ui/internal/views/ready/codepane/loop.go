@@ -1,4 +1,4 @@
-package ready
+package codepane
 
 import (
 	"slices"
@@ -9,6 +9,7 @@ import (
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/code/differences"
 	"raftviz/ui/internal/code/nodecode"
+	"raftviz/ui/internal/views/ready/readystate"
 )
 
 // This file chooses the lines of the small node that the code pane shows. It adds no code of its own.
@@ -29,9 +30,9 @@ func (p *smallNode) row(l nodecode.Line) codeRow {
 }
 
 // remark returns the words beside a line with a mark, "" for none.
-func (p *smallNode) remark(l nodecode.Line, s state) string {
+func (p *smallNode) remark(l nodecode.Line, s readystate.State) string {
 	switch {
-	case s == blocked:
+	case s == readystate.Blocked:
 		return p.T("client waits")
 	case l == p.Stages[view.AppendStorage] && (l == p.present() || p.hasJustRun(view.AppendStorage)) && p.setsOnlyHardState():
 		return p.T("lab: SetHardState")
@@ -43,12 +44,12 @@ func (p *smallNode) remark(l nodecode.Line, s state) string {
 
 // hasJustRun reports whether a stage is the last one that has run for the shown Ready.
 func (p *smallNode) hasJustRun(s view.Stage) bool {
-	return p.ran[s] != nil && p.ran[s] == p.Ready[len(p.Ready)-1]
+	return p.Ran[s] != nil && p.Ran[s] == p.Ready[len(p.Ready)-1]
 }
 
 // setsOnlyHardState reports whether storage.Append has no work, although the lab runs its stage.
 func (p *smallNode) setsOnlyHardState() bool {
-	return p.rd != nil && len(p.rd.Entries) == 0 && slices.Contains(p.rd.Plan, view.AppendStorage)
+	return p.Value != nil && len(p.Value.Entries) == 0 && slices.Contains(p.Value.Plan, view.AppendStorage)
 }
 
 // add adds a line, and below it each rule with which the node does something else there.
@@ -64,7 +65,7 @@ func (p *smallNode) add(to *listing, l nodecode.Line) {
 
 // notCalled marks a line that the node never runs.
 func (p *smallNode) notCalled(r codeRow) codeRow {
-	r.state, r.hasMark, r.isFaint, r.remark = lost, true, true, p.T("not called")
+	r.state, r.hasMark, r.isFaint, r.remark = readystate.Lost, true, true, p.T("not called")
 	return r
 }
 
@@ -134,11 +135,11 @@ func anyParagraph(string) bool { return true }
 // differences says how the node's raft differs from the program's.
 func (p *smallNode) differences() []string {
 	switch {
-	case p.node == nil:
+	case p.Owner == nil:
 	case p.Settings.Async:
 		return []string{p.T("With AsyncStorageWrites the dim lines differ: two more goroutines save and apply, without Advance.")}
-	case p.node.Raft != view.Raft35:
-		return []string{p.F("raft %s has pointers in a Ready, and counts its own vote and entries in Advance.", p.node.Raft.String())}
+	case p.Owner.Raft != view.Raft35:
+		return []string{p.F("raft %s has pointers in a Ready, and counts its own vote and entries in Advance.", p.Owner.Raft.String())}
 	}
 	return nil
 }
@@ -186,7 +187,7 @@ func (p *smallNode) addLoop(l *listing) {
 	p.addOutside(l)
 	room := l.height - l.rowsAbove()
 	l.footRows, l.footTitle = footRows(room, len(l.rows)), p.T("outside the loop")
-	if p.isOverview() && p.Lesson == nil { // the picture shows the clients and the messages
+	if p.IsOverview() && p.Lesson == nil { // the picture shows the clients and the messages
 		l.footRows, l.below = 0, nil
 	}
 	if len(l.rows)+l.footRows > room {
@@ -209,10 +210,10 @@ func (v codeView) loopOfCode() view.Loop {
 	if v.EditedLoop != nil {
 		return *v.EditedLoop
 	}
-	if v.node != nil && v.chosen() == view.NoStage {
-		return v.node.Loop
+	if v.Owner != nil && v.chosen() == view.NoStage {
+		return v.Owner.Loop
 	}
-	return v.loop()
+	return v.LoopOfReady()
 }
 
 // hasFault reports whether the node does something else in the line of a row.

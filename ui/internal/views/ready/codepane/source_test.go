@@ -1,4 +1,4 @@
-package ready
+package codepane
 
 import (
 	"fmt"
@@ -13,6 +13,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/code/nodecode"
+	"raftviz/ui/internal/views/ready/readystate"
 )
 
 // receiving ends when n2 has taken a Ready with a snapshot.
@@ -28,7 +29,7 @@ func pane(f *frame.Frame, w, h int) string {
 }
 
 func wholeListing(f *frame.Frame) listing {
-	return codeView{newReadyView(f)}.listing(listing{width: 100, height: 100})
+	return codeView{readystate.Of(f)}.listing(listing{width: 100, height: 100})
 }
 
 // presentLine returns the mark and the text of the present line, "" for none.
@@ -36,7 +37,7 @@ func presentLine(f *frame.Frame) string {
 	l := wholeListing(f)
 	for _, r := range slices.Concat(l.rows, l.below) {
 		if r.isPresent {
-			return looks[r.state].glyph + " " + strings.TrimSpace(r.text)
+			return readystate.Looks[r.state].Glyph + " " + strings.TrimSpace(r.text)
 		}
 	}
 	return ""
@@ -238,7 +239,7 @@ func TestStepsWithoutACallMarkNoLineOutsideTheLoop(t *testing.T) {
 
 func TestAStageThatTheUserSelectsIsThePresentLine(t *testing.T) {
 	f := frameOf(t, 1, script(led, "put x 1", takeReady, "tick 2")...)
-	f.Cursors[frame.StagesPane] = newReadyView(f).stageItem(view.Send)
+	f.Cursors[frame.StagesPane] = readystate.Of(f).StageItem(view.Send)
 	matches(t, presentLine(f), `send\(`)
 }
 
@@ -274,7 +275,7 @@ func TestANodeThatWaitsShowsTheRulesOfItsNextReady(t *testing.T) {
 }
 
 func TestAUsersLoopShowsTheSmallNodeOnlyForAStartAndOnRequest(t *testing.T) {
-	own := script(led, "loop 1 ../../../../cluster/session/testdata/released/loop.go", "put x 1", takeReady)
+	own := script(led, "loop 1 ../../../../../cluster/session/testdata/released/loop.go", "put x 1", takeReady)
 	f := frameOf(t, 1, own...)
 	matches(t, pane(f, 90, 30), "── loop.go", `▶ +n.SaveWAL`)
 	f.RealSource = true
@@ -323,7 +324,7 @@ func TestALowPaneKeepsASkippedLineThatBreaksARule(t *testing.T) {
 		f := frameOf(t, 1, script(led, "violate "+r.String(), "put x 1", takeReady)...)
 		faults := nodecode.Find().FaultsOf(r)
 		isFaulty := func(row codeRow) bool { return len(faults) > 0 && row.number == int(faults[0].Line) }
-		low := codeView{newReadyView(f)}.listing(listing{width: 44, height: 9})
+		low := codeView{readystate.Of(f)}.listing(listing{width: 44, height: 9})
 		if slices.ContainsFunc(wholeListing(f).rows, isFaulty) && !slices.ContainsFunc(low.rows, isFaulty) {
 			t.Errorf("a low pane lacks the line that breaks %v", r)
 		}
@@ -331,7 +332,7 @@ func TestALowPaneKeepsASkippedLineThatBreaksARule(t *testing.T) {
 }
 
 func TestThePaneSaysWhenItLacksANewLoop(t *testing.T) {
-	const file, note = "../../../../cluster/session/testdata/released/loop.go", "The loop has changed"
+	const file, note = "../../../../../cluster/session/testdata/released/loop.go", "The loop has changed"
 	for lines, want := range map[string]bool{
 		"loop all " + file: true, "loop 1 " + file: true, "loop 2 " + file: false, "loop all " + file + ";put x 1;" + takeReady: false,
 		"put x 1;loop all send advance": false, "put x 1;" + takeReady + ";loop all send advance": true,
@@ -361,4 +362,18 @@ func TestAStartByALaterCommandIsNoPartOfAChange(t *testing.T) {
 func TestThePaneSaysWhereTheCodeWouldDiffer(t *testing.T) {
 	matches(t, pane(frameOf(t, 1, "cluster", "settle", "put x 1 via 1"), 46, 16), "This code would wait for a leader.")
 	matches(t, pane(frameOf(t, 1, "cluster", "settle", "read x via 1"), 46, 16), "This code would let the read time out.")
+}
+
+func TestALowLoopCountsTheCallsThatItLeavesOut(t *testing.T) {
+	f := frameOf(t, 1, script(led, "put x 1", takeReady)...)
+	matches(t, pane(f, 44, 7), `node.Ready\(\): \+4 calls`)
+	if text := pane(f, 44, 11); strings.Contains(text, "calls") {
+		t.Errorf("a pane with all calls counts some:\n%s", text)
+	}
+}
+
+func TestTheStepThatAnswersAReadHasItsLine(t *testing.T) {
+	answered := script(led, "read x", "ready 1", "settle 2", "deliver 2->1", takeReady)
+	matches(t, presentLine(frameOf(t, 1, answered...)), `✓ answerReads`)
+	matches(t, presentLine(frameOf(t, 1, script(answered, "stage 1")...)), `✓ node.Advance`)
 }

@@ -1,13 +1,12 @@
-package ready
+package codepane
 
 import (
 	"slices"
 
-	"go.etcd.io/etcd/raft/v3/raftpb"
-
 	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
 	"raftviz/ui/internal/code/nodecode"
+	"raftviz/ui/internal/views/ready/readystate"
 )
 
 // This file says which line of the small node a step has run, and gives each line its state.
@@ -29,16 +28,16 @@ type smallNode struct {
 // call is a line that a step has run.
 type call struct {
 	line  nodecode.Line
-	state state
+	state readystate.State
 }
 
 func (v codeView) smallNode() *smallNode {
 	p := &smallNode{codeView: v, Sites: nodecode.Find(), stage: v.chosen()}
-	if isChosenByUser := p.stage != v.current() || v.openedLine() != 0; !isChosenByUser {
+	if isChosenByUser := p.stage != v.CurrentStage() || v.openedLine() != 0; !isChosenByUser {
 		p.call = p.callOf(v.askingStep())
 	}
 	p.answer = p.lineOfAnswer()
-	if v.node != nil {
+	if v.Owner != nil {
 		p.faulty = slices.DeleteFunc(rule.All(), func(r rule.Rule) bool { return !p.changesLine(r) })
 	}
 	return p
@@ -64,15 +63,15 @@ func (p *smallNode) callOf(s *view.Step) call {
 		return call{}
 	}
 	if !p.Settings.Async && p.hasAnsweredRead(s) {
-		return call{p.AnswerReads, done}
+		return call{p.AnswerReads, readystate.Done}
 	}
 	for i := 0; i < len(s.Events) && s.Kind != view.KindStage; i++ {
 		switch line := p.lineOf(&s.Events[i]); {
 		case line == 0:
 		case s.Refusal() != nil:
-			return call{line, failed}
+			return call{line, readystate.Failed}
 		default:
-			return call{line, done}
+			return call{line, readystate.Done}
 		}
 	}
 	return call{}
@@ -118,7 +117,7 @@ func (p *smallNode) present() nodecode.Line {
 
 // startOfRaft returns the line of the stage start-node. Only its step says which way it takes.
 func (p *smallNode) startOfRaft() nodecode.Line {
-	switch e := eventOf(p.ran[view.StartNode], view.Recovered); {
+	switch e := readystate.EventOf(p.Ran[view.StartNode], view.Recovered); {
 	case e == nil:
 		return p.Config
 	case e.BootstrapPeerCount() > 0:
@@ -128,21 +127,21 @@ func (p *smallNode) startOfRaft() nodecode.Line {
 }
 
 // stateOf returns the state of a line. ok is false if the line has no mark.
-func (p *smallNode) stateOf(l nodecode.Line) (s state, ok bool) {
+func (p *smallNode) stateOf(l nodecode.Line) (s readystate.State, ok bool) {
 	stage := p.stageOf(l)
 	switch {
 	case l == p.call.line:
 		return p.call.state, true
 	case l == p.answer:
-		return done, true
+		return readystate.Done, true
 	case l == p.Wait:
-		return blocked, slices.ContainsFunc(p.View().Requests, p.waitsHere)
+		return readystate.Blocked, slices.ContainsFunc(p.View().Requests, p.WaitsHere)
 	case p.stage == view.NoStage:
-		return next, l == p.Take && p.node != nil && p.node.Up
+		return readystate.Next, l == p.Take && p.Owner != nil && p.Owner.Up
 	case p.stage.InStart() && (stage == view.StartNode || l == p.startOfRaft()):
-		return p.state(view.StartNode), l == p.startOfRaft()
+		return p.StateOf(view.StartNode), l == p.startOfRaft()
 	case p.stage.InStart():
-		return p.state(stage), stage.InStart()
+		return p.StateOf(stage), stage.InStart()
 	case l == p.ApplyConfChange:
 		return p.stateOfChange()
 	case p.Settings.Async:
@@ -152,28 +151,23 @@ func (p *smallNode) stateOf(l nodecode.Line) (s state, ok bool) {
 }
 
 // stateInLoop is stateOf for the lines that process a Ready.
-func (p *smallNode) stateInLoop(l nodecode.Line) (s state, ok bool) {
+func (p *smallNode) stateInLoop(l nodecode.Line) (s readystate.State, ok bool) {
 	stage := p.stageOf(l)
 	switch {
 	case l == p.AnswerReads:
 		return p.stateOfReads(), true
-	case stage == view.TriggerSnapshot && p.state(stage) == skipped && p.takenSnapshot() != nil: // a user has asked for it
-		return done, true
+	case stage == view.TriggerSnapshot && p.StateOf(stage) == readystate.Skipped && p.TakenSnapshot() != nil: // a user has asked for it
+		return readystate.Done, true
 	}
-	return p.state(stage), stage != view.NoStage && !stage.InStart()
+	return p.StateOf(stage), stage != view.NoStage && !stage.InStart()
 }
 
 // stateOfChange returns the state of ApplyConfChange. ok is false if the Ready has no change of the members to apply.
-func (p *smallNode) stateOfChange() (s state, ok bool) {
-	if step := p.ran[view.Publish]; step != nil {
-		return done, eventOf(step, view.ConfigChanged) != nil
+func (p *smallNode) stateOfChange() (s readystate.State, ok bool) {
+	if step := p.Ran[view.Publish]; step != nil {
+		return readystate.Done, readystate.EventOf(step, view.ConfigChanged) != nil
 	}
-	return p.state(view.Publish), p.commitsChange()
-}
-
-// commitsChange reports whether the Ready's CommittedEntries have a change of the members.
-func (v *readyView) commitsChange() bool {
-	return slices.ContainsFunc(v.rd.CommittedEntries, func(e raftpb.Entry) bool { return e.Type != raftpb.EntryNormal })
+	return p.StateOf(view.Publish), p.CommitsChange()
 }
 
 // changesLine reports whether the node breaks a rule that changes a line. A rule counts when its stage runs, but the entries
@@ -183,11 +177,11 @@ func (p *smallNode) changesLine(r rule.Rule) bool {
 	case faults == nil:
 		return false
 	case p.stage == view.NoStage:
-		return p.node.Broken.Has(r)
+		return p.Owner.Broken.Has(r)
 	case r == rule.ApplyBeforeCommit || r == rule.ApplyUncommittedEntries:
-		return p.breaks(r)
+		return p.Breaks(r)
 	default:
-		return p.breaksIn(p.stageOf(faults[0].Line), r)
+		return p.BreaksIn(p.stageOf(faults[0].Line), r)
 	}
 }
 

@@ -1,4 +1,4 @@
-package ready
+package codepane
 
 import (
 	"os"
@@ -54,7 +54,7 @@ var differingLines = map[string][]differingLine{
 
 // remarksOfManual returns the remarks in the table of the small node's differences, by their names.
 func remarksOfManual(t *testing.T) map[string]string {
-	page, err := os.ReadFile("../../../../docs/dev/differences.md")
+	page, err := os.ReadFile("../../../../../docs/dev/differences.md")
 	if err != nil {
 		t.Fatal(err)
 	}

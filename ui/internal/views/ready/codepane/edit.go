@@ -1,4 +1,4 @@
-package ready
+package codepane
 
 import (
 	"slices"
@@ -22,9 +22,9 @@ func (p *smallNode) showChanges(l *listing) {
 	p.hideOldMarks(l.rows)
 	reads := slices.IndexFunc(l.rows, func(r codeRow) bool { return r.line == p.AnswerReads })
 	l.rows[reads].remark = p.T("with publish") // the keys move and switch both lines together
-	if p.editsOtherLoop() {
+	if p.EditsOtherLoop() {
 		l.below = nil
-		if p.node != nil && p.node.Ready != nil {
+		if p.Owner != nil && p.Owner.Ready != nil {
 			l.title = p.T("from the next Ready on")
 		}
 	}
@@ -34,7 +34,7 @@ func (p *smallNode) showChanges(l *listing) {
 func (p *smallNode) hideOldMarks(rows []codeRow) {
 	for i := range rows {
 		r := &rows[i]
-		if isOff := r.isFaint && r.hasMark; p.editsOtherLoop() && !isOff {
+		if isOff := r.isFaint && r.hasMark; p.EditsOtherLoop() && !isOff {
 			r.hasMark, r.isPresent, r.remark = false, false, ""
 		}
 	}
@@ -127,6 +127,3 @@ func (v codeView) changeKey() []paint.Piece {
 	}
 	return []paint.Piece{paint.In(paint.Key, v.Key(keyaction.ChangeLoop.Name(), "M")), paint.Label(" " + v.T("change it"))}
 }
-
-// editsOtherLoop reports whether the user changes a loop with which the shown Ready has not run.
-func (v *readyView) editsOtherLoop() bool { return v.EditedLoop != nil && *v.EditedLoop != v.loop() }

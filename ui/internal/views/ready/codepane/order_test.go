@@ -1,4 +1,4 @@
-package ready
+package codepane
 
 import (
 	"go/ast"
@@ -13,6 +13,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/code/nodecode"
+	"raftviz/ui/internal/views/ready/readystate"
 )
 
 func fileOfProgram(t *testing.T, name string) string {
@@ -106,7 +107,7 @@ func TestALabRunsTheLinesOfTheProgramFromTopToBottom(t *testing.T) {
 
 func TestTheLabSyncsAfterASnapshotAsTheProgramDoes(t *testing.T) {
 	f := frameOf(t, 2, script(receiving, "stage 2 2")...)
-	if saved := eventOf(f.Step(f.At), view.SavedWAL); f.ShownReady().MustSync || !saved.Synced {
+	if saved := readystate.EventOf(f.Step(f.At), view.SavedWAL); f.ShownReady().MustSync || !saved.Synced {
 		t.Errorf("MustSync is %v, and the lab has synced: %v; want a sync that only the snapshot needs", f.ShownReady().MustSync, saved.Synced)
 	}
 }

@@ -1,4 +1,4 @@
-package ready
+package codepane
 
 import (
 	"cmp"
@@ -10,6 +10,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/code/nodecode"
+	"raftviz/ui/internal/views/ready/readystate"
 	"raftviz/ui/paint"
 )
 
@@ -81,7 +82,7 @@ func isPresent(r codeRow) bool { return r.isPresent }
 func (l *listing) firstRow(height int) int {
 	present := l.find(isPresent)
 	if present < 0 {
-		present = l.find(func(r codeRow) bool { return r.hasMark && r.state == next })
+		present = l.find(func(r codeRow) bool { return r.hasMark && r.state == readystate.Next })
 	}
 	top, page := l.top, max(height*2/3, 1)
 	for present >= 0 && present < top && !l.keepsTop {

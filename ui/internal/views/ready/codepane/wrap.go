@@ -1,4 +1,4 @@
-package ready
+package codepane
 
 import (
 	"slices"
@@ -38,7 +38,7 @@ func (l *listing) addWrapped(r codeRow, values []paint.Piece) {
 	}
 	last := len(rows) - 1
 	if hasRoomForCut := paint.Width(rows[last])+len(valueGap) < room; values != nil && hasRoomForCut {
-		rows[last] = slices.Concat(rows[last], text(valueGap), values)
+		rows[last] = slices.Concat(rows[last], paint.CellOf(paint.Text, valueGap), values)
 	}
 	r.remark = ""
 	for _, pieces := range rows {

@@ -1,4 +1,4 @@
-package ready
+package codepane
 
 import (
 	"slices"
@@ -8,6 +8,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/code/nodecode"
+	"raftviz/ui/internal/views/ready/readystate"
 )
 
 // This file chooses the lines of the loop for a pane that is too low for all. The height decides, and no step.
@@ -81,7 +82,7 @@ func (l *listing) dropLongRemarks() {
 
 // isNeeded reports whether a low pane must keep a call: a fault or a mark is about it, or a lesson shows it at work.
 func (p *smallNode) isNeeded(r codeRow) bool {
-	isMarked := r.line != p.AnswerReads && slices.Contains(p.MarkedNames(frame.Stage), stageOfLine(r.line).String())
-	hasWork := r.line != p.Take && (r.isPresent || r.hasMark && r.state != skipped && !r.isFaint)
+	isMarked := r.line != p.AnswerReads && slices.Contains(p.MarkedNames(frame.Stage), readystate.StageOfLine(r.line).String())
+	hasWork := r.line != p.Take && (r.isPresent || r.hasMark && r.state != readystate.Skipped && !r.isFaint)
 	return isMarked || p.hasFault(r) || hasWork && p.LessonDetail.HasLoop()
 }

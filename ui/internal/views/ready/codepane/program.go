@@ -1,4 +1,4 @@
-package ready
+package codepane
 
 import (
 	"cmp"
@@ -13,6 +13,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/code/usercode"
+	"raftviz/ui/internal/views/ready/readystate"
 	"raftviz/ui/paint"
 )
 
@@ -22,7 +23,7 @@ import (
 type steppedCode struct {
 	codeView
 	// states has the marks of the loop's lines, and steps the step that has run each one for the shown Ready.
-	states map[int]state
+	states map[int]readystate.State
 	steps  map[int]*view.Step
 	// present is the line that must be visible.
 	present view.Source
@@ -31,24 +32,24 @@ type steppedCode struct {
 }
 
 func (v codeView) steppedCode() *steppedCode {
-	p := &steppedCode{codeView: v, states: map[int]state{}, steps: map[int]*view.Step{}}
+	p := &steppedCode{codeView: v, states: map[int]readystate.State{}, steps: map[int]*view.Step{}}
 	p.present = view.Source{File: v.Program.Loop.File, Line: v.Program.Waits}
-	if v.node == nil {
+	if v.Owner == nil {
 		return p
 	}
-	if v.rd != nil {
+	if v.Value != nil {
 		p.markStatements()
 	}
 	if v.InProgress() {
-		p.present.Line = v.rd.Code.Next()
+		p.present.Line = v.Value.Code.Next()
 	}
-	if v.node.Up {
-		p.states[p.present.Line] = next
+	if v.Owner.Up {
+		p.states[p.present.Line] = readystate.Next
 	} else {
 		p.markEnd()
 	}
 	for _, b := range v.Breaches {
-		if b.Step == v.At && b.Node == v.node.ID && b.Source != nil && p.failure == nil {
+		if b.Step == v.At && b.Node == v.Owner.ID && b.Source != nil && p.failure == nil {
 			p.present = *b.Source
 		}
 	}
@@ -57,8 +58,8 @@ func (v codeView) steppedCode() *steppedCode {
 
 func (p *steppedCode) markStatements() {
 	for _, s := range p.Ready {
-		if e := eventOf(s, view.RanStatement); e != nil {
-			p.states[e.Line()], p.steps[e.Line()] = done, s
+		if e := readystate.EventOf(s, view.RanStatement); e != nil {
+			p.states[e.Line()], p.steps[e.Line()] = readystate.Done, s
 			p.markInnerLines(s, e.Line())
 		}
 	}
@@ -66,7 +67,7 @@ func (p *steppedCode) markStatements() {
 
 // markEnd marks where the process of a node has ended.
 func (p *steppedCode) markEnd() {
-	if line, s := p.interruption(); line != 0 {
+	if line, s := p.Interruption(); line != 0 {
 		p.present.Line, p.states[line] = line, s
 	}
 	if p.failure = p.lastFailure(); p.failure == nil {
@@ -77,38 +78,17 @@ func (p *steppedCode) markEnd() {
 	}
 }
 
-// interruption returns the statement in which or before which a program has ended. line is 0 if it has finished its Ready.
-func (v *readyView) interruption() (line int, s state) {
-	if v.node.Kind != view.SteppedProgram || v.node.Up || len(v.Ready) == 0 {
-		return 0, done
-	}
-	last := v.Ready[len(v.Ready)-1]
-	if rd := last.View.Node(last.Node).Ready; rd != nil {
-		return rd.Code.Next(), v.notRun()
-	}
-	switch ran := eventOf(last, view.RanStatement); {
-	case ran != nil && eventOf(last, view.Crashed) != nil:
-		return ran.Line(), lost
-	case ran == nil || !stopped(last):
-		return 0, done
-	case v.notRun() == needless:
-		return ran.Line(), done
-	default:
-		return ran.Line(), failed
-	}
-}
-
 // lastFailure returns the event of the node's Failure, nil if it has none or the step is not kept.
 func (p *steppedCode) lastFailure() *view.Event {
-	if p.node.Failure == nil {
+	if p.Owner.Failure == nil {
 		return nil
 	}
 	hasFailed := func(i int) bool {
-		n := p.Step(p.Oldest + i).View.Node(p.node.ID)
-		return n != nil && n.Failure == p.node.Failure
+		n := p.Step(p.Oldest + i).View.Node(p.Owner.ID)
+		return n != nil && n.Failure == p.Owner.Failure
 	}
 	for _, e := range p.Step(p.Oldest + sort.Search(p.At-p.Oldest, hasFailed)).Events {
-		if e.Kind == view.Stopped && e.Node == p.node.ID {
+		if e.Kind == view.Stopped && e.Node == p.Owner.ID {
 			return &e
 		}
 	}
@@ -150,12 +130,12 @@ const rowsPerFootRow, maxValueRows = 10, 2
 
 // lastValues returns what the last statement has done, after the number of its line. Its own row can be too short for that.
 func (p *steppedCode) lastValues() []paint.Piece {
-	if r := p.row(p.present); r.remark != "" && r.state != next {
+	if r := p.row(p.present); r.remark != "" && r.state != readystate.Next {
 		return withRemark(fmt.Sprintf(":%d %s", r.number, r.remark), p.changesIn(p.steps[r.number]))
 	}
 	for _, s := range slices.Backward(p.Ready) {
-		e := eventOf(s, view.RanStatement)
-		if e == nil || p.rd == nil {
+		e := readystate.EventOf(s, view.RanStatement)
+		if e == nil || p.Value == nil {
 			continue
 		}
 		if values := withRemark(p.seenIn(s), p.changesIn(s)); values != nil {
@@ -204,11 +184,11 @@ func (p *steppedCode) row(place view.Source) codeRow {
 	}
 	switch {
 	case r.isPresent && p.failure != nil && p.failure.PanicSource() != nil:
-		r.state, r.hasMark, r.remark = failed, true, "panic"
-	case r.state == lost, r.state == needless, r.state == failed: // a statement that blocks has begun before the kill
+		r.state, r.hasMark, r.remark = readystate.Failed, true, "panic"
+	case r.state == readystate.Lost, r.state == readystate.Needless, r.state == readystate.Failed: // a statement that blocks has begun before the kill
 		r.remark = p.T("not finished")
-	case r.state != next && p.breachesAt(place) != nil:
-		r.state, r.hasMark = breached, true
+	case r.state != readystate.Next && p.breachesAt(place) != nil:
+		r.state, r.hasMark = readystate.Breached, true
 	}
 	return r
 }
@@ -267,7 +247,7 @@ func (p *steppedCode) drawPresentLine(c grid.Canvas) {
 
 // listStatements adds what each statement has done for the shown Ready, after the number of its line.
 func (v codeView) listStatements(to *actions) {
-	for i := 1; i < len(v.Ready) && v.rd != nil; i++ {
+	for i := 1; i < len(v.Ready) && v.Value != nil; i++ {
 		events := v.Ready[i].Events
 		label := fmt.Sprintf(":%d", events[0].Line())
 		for _, e := range events[1:] {
@@ -278,7 +258,7 @@ func (v codeView) listStatements(to *actions) {
 			if e.Kind.Weight() >= view.Warning {
 				style = paint.Warn
 			}
-			to.add(label, style, withoutNode(v.Frame, &e, v.node.ID))
+			to.add(label, style, withoutNode(v.Frame, &e, v.Owner.ID))
 			label = ""
 		}
 	}

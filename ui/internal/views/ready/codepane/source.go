@@ -1,4 +1,5 @@
-package ready
+// Package codepane draws the stages of a node's Ready: their names, the loop that calls them, or the source of a user's program.
+package codepane
 
 import (
 	"cmp"
@@ -7,6 +8,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/views/ready/readystate"
 	"raftviz/ui/internal/views/walkpane"
 	"raftviz/ui/paint"
 	"raftviz/ui/screen/keyaction"
@@ -18,11 +20,12 @@ const (
 	levelWidth      = 2  // for each tab at the beginning of a line
 	minNumbersWidth = 54 // the least width of a pane with the numbers of the lines
 	minNamesWidth   = 63 // the same if the names of the stages stand beside the small node's loop
+	minFileWidth    = 70 // the same for the name of a model's file in the title, beside the keys
 	numberWidth     = 5
 )
 
 // codeView chooses the code that the pane shows.
-type codeView struct{ *readyView }
+type codeView struct{ *readystate.Shown }
 
 // DrawSource draws the node's Ready loop, or the function that its present line calls. As in a debugger, that line is
 // marked.
@@ -34,7 +37,7 @@ func DrawSource(f *frame.Frame, c grid.Canvas) {
 	if f.Walk != nil {
 		c = walkpane.DrawAround(f, c)
 	}
-	v := codeView{newReadyView(f)}
+	v := codeView{readystate.Of(f)}
 	x, margin := markColumn, 0
 	if v.hasNumbers(c.W()) {
 		x += numberWidth + 1
@@ -47,10 +50,11 @@ func DrawSource(f *frame.Frame, c grid.Canvas) {
 		v.drawNames(c, &l, x)
 		return
 	}
-	l.draw(f, v.drawCodeHeading(c, &l), x, func(row grid.Canvas, r codeRow) {
+	title := v.codeTitle(c.W(), &l)
+	l.draw(f, paint.Heading(c, title, v.codeKeys(c.W(), title)...), x, func(row grid.Canvas, r codeRow) {
 		v.markBreakpoint(row, cmp.Or(r.file, l.file), r)
 		v.markTarget(row, r)
-		f.Locate(row, grid.Rect{X: x, W: row.W() - x, H: 1}, v.stageItem(r.stage))
+		f.Locate(row, grid.Rect{X: x, W: row.W() - x, H: 1}, v.StageItem(r.stage))
 		v.hitExtension(row, r)
 	})
 }
@@ -64,46 +68,27 @@ func (v codeView) drawNames(c grid.Canvas, l *listing, x int) {
 	v.stages().draw(c)
 }
 
-func (v codeView) stages() stageView { return stageView{v.readyView, frame.SourcePane} }
+func (v codeView) stages() stageView { return stageView{v.Shown, frame.SourcePane} }
 
-// drawCodeHeading draws the title and the keys of the code pane, and returns the canvas below them.
-func (v codeView) drawCodeHeading(c grid.Canvas, l *listing) grid.Canvas {
-	title := v.codeTitle(c.W(), l)
-	return paint.Heading(c, title, v.codeKeys(c.W(), title)...)
-}
-
-// codeTitle returns the title for a pane of a width. If the code is a model, the title says so in the longest form that leaves
-// the keys their room.
+// codeTitle returns the title for a pane of a width. If the code is a model, the title says so.
 func (v codeView) codeTitle(width int, l *listing) []paint.Piece {
-	var label []paint.Piece
+	title := paint.CellOf(paint.Strong, l.title) // a function keeps its spelling
+	switch isLoop := l.title == v.T("the Ready loop"); {
+	case v.Page == frame.DiskPage: // the pane of the fields is not shown
+		title = v.ReadyName()
+	case isLoop && width < minNamesWidth:
+		title = paint.CellOf(paint.Title, v.T("the loop"))
+	case isLoop:
+		title[0].Style = paint.Title
+	}
+	hasFile := l.title != l.file && v.Page != frame.DiskPage && v.hasNumbers(width)
+	if hasFile && (!l.isModel || width >= minFileWidth) && !v.HidesPlaces {
+		title = append(title, paint.Label("  "+l.file))
+	}
 	if l.isModel {
-		label = paint.CellOf(paint.Dim, " · "+v.T("a model"))
+		title = append(title, paint.Label(" · "+v.T("a model")))
 	}
-	if v.Page == frame.DiskPage { // the pane of the fields is not shown
-		return slices.Concat(titleMaker{v.readyView}.name(), label)
-	}
-	name := paint.CellOf(paint.Strong, l.title) // a function keeps its spelling
-	if l.title == v.T("the Ready loop") {
-		name[0].Style = paint.Title
-	}
-	plain := name
-	if l.title != l.file && v.hasNumbers(width) && !v.HidesPlaces {
-		plain = slices.Concat(name, []paint.Piece{paint.Label("  " + l.file)})
-	}
-	if !l.isModel {
-		return plain
-	}
-	keysWidth := paint.Width(v.codeKeys(width, plain))
-	titles := [][]paint.Piece{slices.Concat(plain, label), slices.Concat(name, label)}
-	if l.title == v.T("the Ready loop") {
-		titles = append(titles, slices.Concat(paint.CellOf(paint.Title, v.T("the loop")), label))
-	}
-	for _, title := range titles {
-		if paint.Width(title) <= paint.TitleRoom(width, nil) && paint.Width(v.codeKeys(width, title)) >= keysWidth {
-			return title
-		}
-	}
-	return paint.CellOf(paint.Title, v.T("a model"))
+	return title
 }
 
 // codeKeys returns the keys that fit the heading of a pane, beside its title.
@@ -114,7 +99,7 @@ func (v codeView) codeKeys(width int, title []paint.Piece) []paint.Piece {
 	var keys [][]paint.Piece
 	for _, key := range [][]paint.Piece{walkpane.WalkKey(v.Frame), v.otherCode(width), v.stages().placesKey(width-len("  V open the call"), title), v.explainKey(), v.changeKey()} {
 		if key != nil && keys != nil {
-			key = slices.Concat(text("  "), key)
+			key = slices.Concat(paint.CellOf(paint.Text, "  "), key)
 		}
 		if key != nil {
 			keys = append(keys, key)
@@ -149,7 +134,7 @@ func (v codeView) explainKey() []paint.Piece {
 // hasNumbers reports whether a pane of that width has the numbers of the lines. In the small node's loop, the names of the
 // stages matter more.
 func (v codeView) hasNumbers(width int) bool {
-	if v.Program != nil || v.RealSource || v.isOverview() || v.rd != nil && v.rd.Code != nil {
+	if v.Program != nil || v.RealSource || v.IsOverview() || v.Value != nil && v.Value.Code != nil {
 		return width >= minNumbersWidth
 	}
 	return width >= minNamesWidth
@@ -167,7 +152,7 @@ func (v codeView) listing(l listing) listing {
 	if v.EditedLoop != nil {
 		return p.listing(l)
 	}
-	rd := v.lastTaken()
+	rd := v.LastTaken()
 	if !v.RealSource && !p.stage.InStart() && v.awaitsOtherLoop(rd) {
 		l.difference = v.T("The loop has changed. This pane shows it from the node's next Ready on.")
 	}
@@ -188,7 +173,7 @@ func (v codeView) otherCode(width int) []paint.Piece {
 		other = v.T("back to the loop")
 	}
 	ps := []paint.Piece{paint.In(paint.Key, v.Key(keyaction.Source.Name(), "V")), paint.Label(" " + other)}
-	isQuiet := v.isOverview() && !v.RealSource && v.Focus != frame.SourcePane
+	isQuiet := v.IsOverview() && !v.RealSource && v.Focus != frame.SourcePane
 	if v.NoKeys || isQuiet || paint.Width(ps) > width {
 		return nil
 	}
@@ -200,10 +185,10 @@ func (v codeView) otherCode(width int) []paint.Piece {
 func (v codeView) chosen() view.Stage {
 	item := v.Cursors[frame.StagesPane]
 	if item.Kind == frame.Code && !v.RealSource {
-		return v.current()
+		return v.CurrentStage()
 	}
-	if s := v.stageOfItem(item); s != view.NoStage && v.hasStage(s) {
+	if s := v.StageOfItem(item); s != view.NoStage && v.HasStage(s) {
 		return s
 	}
-	return v.current()
+	return v.CurrentStage()
 }

@@ -1,7 +1,8 @@
-package ready
+package codepane
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"go.etcd.io/etcd/raft/v3"
@@ -10,6 +11,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/notate"
+	"raftviz/ui/internal/views/ready/readystate"
 	"raftviz/ui/paint"
 )
 
@@ -43,7 +45,7 @@ func (v stageView) drawLanes(c grid.Canvas) {
 		v.drawLanesInARow(c, lanes)
 		return
 	}
-	title := []paint.Piece{paint.In(paint.Title, v.T("lanes")), paint.Label(v.F(" of %s", v.Node(v.node.ID)))}
+	title := []paint.Piece{paint.In(paint.Title, v.T("lanes")), paint.Label(v.F(" of %s", v.Node(v.Owner.ID)))}
 	body := paint.Heading(c, title, v.placesKey(c.W(), title)...)
 	y := 0
 	for i, rows := range laneHeights(body.H()) {
@@ -86,12 +88,12 @@ func indent(width int) int {
 
 // lane returns a lane of the node for a pane of that width. An idle lane has its stages of the shown Ready.
 func (v stageView) lane(which view.Lane, width int) *lane {
-	l := &lane{Lane: which, queue: v.node.Threads.Responses}
+	l := &lane{Lane: which, queue: v.Owner.Threads.Responses}
 	if which != view.RaftLane {
-		l.queue = say.Each(v.node.Threads.Thread(which).Queue, func(rd *view.Ready) view.Responses { return view.Responses{Lane: which, Ready: rd} })
+		l.queue = say.Each(v.Owner.Threads.Thread(which).Queue, func(rd *view.Ready) view.Responses { return view.Responses{Lane: which, Ready: rd} })
 	}
-	if l.rd, _ = v.node.Work(which); l.rd == nil {
-		l.rd = v.rd
+	if l.rd, _ = v.Owner.Work(which); l.rd == nil {
+		l.rd = v.Value
 	}
 	if l.rd != nil {
 		l.stages = flow(l.rd.StagesIn(which), width-indent(width)-1, glyphWidth)
@@ -108,7 +110,7 @@ func (v stageView) drawLanesInARow(c grid.Canvas, lanes []*lane) {
 		x, end := edges[i], edges[i+1]-1
 		from := c.Text(x, 0, paint.Strong, l.String()) + 1
 		paint.Write(c, from, 0, end, v.laneState(l, end-from, c.H() == 1)...)
-		if rd, stage := v.node.Work(l.Lane); rd != nil && c.H() > 1 {
+		if rd, stage := v.Owner.Work(l.Lane); rd != nil && c.H() > 1 {
 			v.drawLaneStage(c.Sub(grid.Rect{Y: 1, W: end, H: 1}), x, 0, rd, stage)
 		}
 	}
@@ -118,14 +120,14 @@ func (v stageView) drawLanesInARow(c grid.Canvas, lanes []*lane) {
 // next stage if it fits.
 func (v stageView) laneState(l *lane, room int, withStage bool) []paint.Piece {
 	var stall, stage []paint.Piece
-	if left := v.node.StalledIn(l.Lane); left > 0 {
+	if left := v.Owner.StalledIn(l.Lane); left > 0 {
 		text := v.F("stalled for %d more ticks", left)
 		if grid.Width(text)+minQueueWidth > room {
 			text = v.F("stalled: %d", left)
 		}
 		stall = paint.CellOf(paint.Warn, text)
 	}
-	rd, next := v.node.Work(l.Lane)
+	rd, next := v.Owner.Work(l.Lane)
 	if rd != nil && withStage {
 		stage = []paint.Piece{paint.In(paint.AccentStrong, " ▶ "+next.String())}
 	}
@@ -134,7 +136,7 @@ func (v stageView) laneState(l *lane, room int, withStage bool) []paint.Piece {
 	case queue != "" || stall != nil:
 	case rd != nil:
 		queue = fmt.Sprintf("#%d", rd.Number)
-	case l.Lane == view.RaftLane && v.node.ReadyWaiting:
+	case l.Lane == view.RaftLane && v.Owner.ReadyWaiting:
 		return paint.CellOf(paint.Accent, "○ Ready")
 	default:
 		return paint.CellOf(paint.Faint, v.T("idle"))
@@ -158,12 +160,12 @@ func queueNumbers(queue []view.Responses, room int) string {
 
 // drawLaneStage draws a stage of a Ready with its state. Only the stages of the shown Ready can be selected.
 func (v stageView) drawLaneStage(c grid.Canvas, x, y int, rd *view.Ready, s view.Stage) {
-	if rd != v.rd {
-		l := looks[stateInLane(v.node, rd, s)]
-		c.Text(c.Text(x, y, l.mark, l.glyph+" "), y, l.name, s.String())
+	if rd != v.Value {
+		l := readystate.Looks[readystate.StateInLane(v.Owner, rd, s)]
+		c.Text(c.Text(x, y, l.Mark, l.Glyph+" "), y, l.Name, s.String())
 		return
 	}
-	stageName{x: x, y: y, text: s.String(), look: looks[v.state(s)], item: v.stageItem(s), canBeSelected: true}.draw(v.Frame, v.pane, c)
+	stageName{x: x, y: y, text: s.String(), look: readystate.Looks[v.StateOf(s)], item: v.StageItem(s), canBeSelected: true}.draw(v.Frame, v.pane, c)
 }
 
 // drawQueue draws a row for each of the first messages in a lane's queue.
@@ -190,22 +192,26 @@ const queuedEntriesWidth = 26
 func (v stageView) storageMessage(r view.Responses) []paint.Piece {
 	rd := r.Ready
 	if r.Lane == view.ApplyLane {
-		return notate.Paint(v.notation.Entries(rd.CommittedEntries, nil, queuedEntriesWidth))
+		return notate.Paint(v.Notation.Entries(rd.CommittedEntries, nil, queuedEntriesWidth))
 	}
 	var parts [][]paint.Piece
 	if rd.Snapshot != nil {
 		parts = append(parts, []paint.Piece{paint.Plain("Snapshot "), paint.In(paint.Term(rd.Snapshot.Term), notate.Position(rd.Snapshot.Term, rd.Snapshot.Index))})
 	}
 	if len(rd.Entries) > 0 {
-		parts = append(parts, notate.Paint(v.notation.Entries(rd.Entries, nil, queuedEntriesWidth)))
+		parts = append(parts, notate.Paint(v.Notation.Entries(rd.Entries, nil, queuedEntriesWidth)))
 	}
 	if !raft.IsEmptyHardState(rd.Hard) {
-		parts = append(parts, text("HardState"))
+		parts = append(parts, paint.CellOf(paint.Text, "HardState"))
 	}
 	if len(parts) == 0 {
 		return paint.CellOf(paint.Dim, v.T("no data"))
 	}
-	return joinWith(" ", parts)
+	all := parts[0]
+	for _, part := range parts[1:] {
+		all = slices.Concat(all, paint.CellOf(paint.Text, " "), part)
+	}
+	return all
 }
 
 // responsesOf returns the responses that wait for a storage message, nil for none. It leaves out the thread's own report,
@@ -213,7 +219,7 @@ func (v stageView) storageMessage(r view.Responses) []paint.Piece {
 func (v stageView) responsesOf(r view.Responses) []paint.Piece {
 	list := strings.Join(r.Types(), ", ")
 	if r.Lane == view.AppendLane && len(r.Ready.Append.Responses) > 0 {
-		list = v.messageList(groupsOf(r.Ready.Append.Responses))
+		list = v.MessageList(readystate.GroupsOf(r.Ready.Append.Responses))
 	}
 	if list == "" {
 		return nil
