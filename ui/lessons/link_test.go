@@ -133,7 +133,7 @@ func TestLeavingALessonReturnsToTheHomeScreen(t *testing.T) {
 	p.Press(":walk ready", "enter")
 	p.Shows("What is in a Ready")
 	p.Press(":walk election", "enter") // it replaces the other lesson
-	p.Shows("Ticks, timeouts")
+	p.Shows("1 of 15: What you will see")
 	p.Press("q")
 	p.Shows("Explore a cluster")
 }

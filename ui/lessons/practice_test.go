@@ -44,7 +44,7 @@ func TestTheLessonReadyAndTheHelpLeadToThePractice(t *testing.T) {
 	s.Press("?", "/", "predict")
 	s.Shows("quiz")
 	s.Press("esc", "q", ":quiz", "enter")
-	s.Shows("Predict the next Ready", "Practice: elections")
+	s.Shows("1 of 18: Predict the next Ready")
 	s.Press(":quiz members", "enter")
 	s.Shows("1 of 14: Predict the next Ready")
 }

@@ -34,7 +34,11 @@ func factsOfPicture(s *lessonScreen) []string {
 	var picture strings.Builder
 	for y, row := range strings.Split(s.M.View(), "\n")[:l.Keys.Y] {
 		if l.Lesson.Y <= y && y < l.Lesson.Bottom() {
-			row = string([]rune(row)[l.Lesson.Right():])
+			end := l.Lesson.Right()
+			if y == l.Clock.Y {
+				end = min(end, l.Clock.X)
+			}
+			row = string([]rune(row)[end:])
 		}
 		picture.WriteString(row + "\n")
 	}

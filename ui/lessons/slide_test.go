@@ -26,7 +26,7 @@ func lessonWith(steps string) string {
 }
 
 func TestASlideHasOnlyTheControlsThatAreUsed(t *testing.T) {
-	const tabs, header = "4 time", "✓ safe"
+	const tabs, header = "4time", "✓ safe"
 	s := presentFirstLesson(t, lessonstate.Position{Step: 1, Ran: true})
 	s.Lacks(tabs, header, "●\n")
 	s.Press("3")

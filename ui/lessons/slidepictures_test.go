@@ -35,7 +35,7 @@ func TestASlideHasThePictureOfItsText(t *testing.T) {
 		{"a term beside its text", "async", 2, after, []string{"The two MsgApp", "append thread ·"}, nil},
 		{"a whole summary", "confstate", 10, after, []string{"• A snapshot lists", "• A new voter counts"}, nil},
 		{"the rows of a story", "ready", 6, after, []string{"n1 #6", "n2 #5", "n1 #7"}, []string{"no-op", "n3 #"}},
-		{"no number of a step", "ready", 7, after, []string{"Files of n2"}, []string{"step 1"}},
+		{"no number of a step", "ready", 7, after, []string{"Files of n2"}, []string{"of step 1"}},
 		{"the proposal", "shape", 3, after, []string{"PUT /greeting=hello waits", "╮   /greeting=hello", "Ready waits", "[2/5]"}, []string{"httpstopc"}},
 		{"only the marked names", "shape", 4, after, []string{"▶ WAL", "Entries 2/5"}, []string{"advance", "Propose", "commitC", "confChangeC"}},
 		{"the committed entry", "shape", 7, after, []string{"has its answer", "│ /greeting=hello │", "╯   /greeting=hello"}, []string{"waits"}},

@@ -26,7 +26,7 @@ func TestTheTickKeyGoesThroughAStepAboutTicks(t *testing.T) {
 func TestTheTickKeyIsAMoveInATask(t *testing.T) {
 	s := openLesson(t, 80, 24, withTask)
 	s.Press("alt+2", "e", ".")
-	s.Shows("Solved in 2 moves", "Tick 1 · with the rest of tick 0")
+	s.Shows("Solved in 2 moves", "tick 1 ") // the page has no box for a tick
 
 	s = openLesson(t, 80, 24, strings.Replace(withTask, "student ", "student without=run\n# ", 1))
 	s.Press(".")

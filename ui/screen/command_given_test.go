@@ -21,7 +21,9 @@ func TestTheScreenWarnsOfGivenTermsThatAllowASecondLeader(t *testing.T) {
 			t.Errorf("%s: the note is %q", script, p.M.Status.Current().Note)
 		}
 		if want > 0 {
-			p.Shows("warning:", "logs=")
+			p.Shows("warning:", "second leader")
+			p.Press(`"`)
+			p.Shows("logs=")
 		}
 	}
 }

@@ -205,7 +205,7 @@ func TestEachLineOfTheTableOfFactsIsChecked(t *testing.T) {
 
 // factsOfViewTwo has what view 2 tells while n1 has yet to save the put x=1, and the size from which it does.
 var factsOfViewTwo = []struct{ from, pattern string }{
-	{"80x24", `leader ★ n1 +term 2 +step \d+ +tick 0\b`},
+	{"80x24", `(?s)tick 0 +step \d+ .*leader ★ n1 +term 2`},
 	{"80x24", `tick Ready .*HardState .*Entries .*Messages .*Committed.*Snap.*\n(.* n\d #\d.*\n){9}`},
 	{"80x24", `Ready #6 of n1 ─+ cause: put x=1`},
 	{"80x24", `n2 #2 .*term 2 vote n1 .*VoteResp → n1`},
@@ -215,7 +215,7 @@ var factsOfViewTwo = []struct{ from, pattern string }{
 	{"120x35", `Entries +2/5 x=1 .* WAL .* MemoryStorage`},
 	{"80x24", `CommittedEntries –.*\n.*Snapshot +–`},
 	{"80x24", `(?s)▶ .*save-wal.*append-storage.*send.*advance`},
-	{"80x24", `term 1 ━+ term 2 ━+●`},
+	{"80x24", `1 ?━+ term 2 ━+●`},
 	{"120x35", `n1 #4 +MsgAppResp from n2`},
 	{"120x35", `unstable .*\[2/5\].*\n.*WAL .*2/4.*\n.*MemoryStorage .*2/4`},
 	{"120x35", `(?s)commit 4.*applied 4`},

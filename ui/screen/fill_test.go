@@ -44,7 +44,7 @@ func TestThePutsAroundAFillAreVisibleTogether(t *testing.T) {
 	s.Press("1")
 	s.Shows("▐2▐2▐2×10010▐2")
 	s.Press("3")
-	s.Shows("  a=1", "6…10015", "10010 no-op", "  b=2")
+	s.Shows(" a=1", "6…10015", "×10010", " b=2")
 	s.Press("7", "end", "up", "up", "up", "up", "up", "up", "up", "up", "up") // the WAL has begun a new segment
 	s.Shows("2/5 a=1", "2/6…2/10015 10010 no-ops", "2/10016 b=2")
 }

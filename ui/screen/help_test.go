@@ -163,7 +163,7 @@ func TestHelpExplainsTheSignsAndWordsOfTheScreen(t *testing.T) {
 		"beat": "heartbeat timer", "±": "a membership change", "&": "a membership change", "seed": "random choices",
 		"buffer": "collects writes", "final": "can never change", "lab": "simulated clock", "probe paused": "until it answers",
 		"publish": "CommittedEntries", "no campaign: snapshot pending": "not yet applied", "░": "only a snapshot", "━▸": "arrow keys",
-		"›": "typed command", "226+": "later steps", "57+": "later steps", `" more`: "whole caption", "no violation": "in what raftviz can see",
+		"›": "typed command", "226+": "later steps", "57+": "later steps", `" for the rest`: "whole caption", "no violation": "in what raftviz can see",
 		"✓ safe": "after every step", "missed=1": "need a snapshot", "被隔离": "from a quorum",
 		"in flight": "neither delivered nor lost", "kv": "key-value store", "not saved": "The unstable log", "match": "sends next.",
 		"next": "sends next.", "check": "timer of CheckQuorum", "#": "hides or shows the numbers", "~": "makes it a learner",

@@ -104,7 +104,7 @@ func TestAKeyShowsTheRestOfALongCaption(t *testing.T) {
 	s.M.Status.Explain(strings.Repeat("A long caption. ", 15) + "Finis.")
 	s.Resize(80, 24)
 	s.Lacks("Finis.")
-	s.Click(`" more`)
+	s.Click(`" for the rest`)
 	s.Shows("Finis.")
 }
 
@@ -139,7 +139,9 @@ func TestTheCaptionsOfTheExamplesAreWholeAt80x24(t *testing.T) {
 		p := openAtHome(t, 80, 24)
 		p.Press(":examples "+e.Name, "enter")
 		for range maxFrames {
-			if p.M.CutsStatus() {
+			if p.M.CutsStatus() && !p.M.Viewer.Playing() { // the reader has the time to ask for the rest
+				p.Shows(p.M.Status.Caption().Advice[:len("Press R")], `" for the rest`)
+			} else if p.M.CutsStatus() {
 				t.Errorf("%s cuts %q", e.Name, p.M.Status.Current().Note)
 			}
 			if !p.M.Player.On() {

@@ -23,7 +23,7 @@ func TestMembersAreSeenOnASmallScreen(t *testing.T) {
 	for _, settings := range raftVariants {
 		s := ledByN1(t, settings)
 		s.Do("add 4 learner")
-		s.Shows("voters 1 2 3", "add learner n4 is not committed", "not a member yet: 4", "n4 ◌ joining")
+		s.Shows("voters 1 2 3", "add learner n4 is not committed", "n4 ◌ joining")
 		s.Do("until node(1).commit == 5")
 		s.Shows("is committed, not applied")
 		s.Do("settle")

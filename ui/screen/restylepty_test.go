@@ -17,7 +17,7 @@ func TestTheScreenAdaptsToItsTerminal(t *testing.T) {
 	for name, tt := range map[string]struct{ variable, replies, want string }{
 		"silent":       {"TERM=tmux-256color", "", darkSelection},
 		"white":        {"TERM=tmux-256color", screentest.White + screentest.UsualWidths, lightSelection},
-		"GNU screen":   {"TERM=screen", screentest.UsualWidths + screentest.White, "\x1b[0;30m ready"},
+		"GNU screen":   {"TERM=screen", screentest.UsualWidths + screentest.White, "\x1b[0;30mready"},
 		"wide signs":   {"LANG=zh_CN.UTF-8", screentest.WideSigns, ":ascii"},
 		"no UTF-8":     {"LANG=C", screentest.NoUTF8, "UTF-8"},
 		"rows are cut": {"RUNEWIDTH_EASTASIAN=1", screentest.UsualWidths, "RUNEWIDTH_EASTASIAN"},

@@ -19,7 +19,7 @@ func TestTheKeyOfViewOneSwitchesBetweenTheRowAndTheRing(t *testing.T) {
 	s := ledByN1(t, "nodes=3")
 	step := s.M.Viewer.At()
 	s.Press("1")
-	s.Shows("1 ring", "the nodes in a ring; 1 shows them in a row", "Ready #")
+	s.Shows("1ring", "the nodes in a ring; 1 shows them in a row", "Ready #")
 	s.Press("3", "1")
 	if !s.hasRing() {
 		t.Error("the key from another view has left the ring")
@@ -102,7 +102,7 @@ func TestALinkKeepsTheRing(t *testing.T) {
 	succeed(t, err)
 	p := openAtHome(t, 80, 24)
 	p.Send(func() { openLink(p.M, parsed.String()) })
-	p.Shows("1 ring", "opened from a link")
+	p.Shows("1ring", "opened from a link")
 }
 
 func TestTheRingOfARecordingHasOnlyWhatTheFilesSay(t *testing.T) {

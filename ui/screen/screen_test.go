@@ -60,7 +60,7 @@ func open(t testing.TB, w, h int, lines ...string) *screen {
 // showsNewest fails unless the header has this step, and it is the newest one.
 func (s *screen) showsNewest(step int) {
 	s.T.Helper()
-	s.Shows(fmt.Sprintf(" step %d  ", step))
+	s.Shows(fmt.Sprintf(" step %d ", step))
 	s.Lacks("◀ step")
 }
 

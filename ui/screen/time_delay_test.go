@@ -1,11 +1,13 @@
 package screen
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
 	"raftviz/cluster/view"
+	"raftviz/ui/frame"
 )
 
 func (s *screen) pressTimes(count int, key string) { s.Press(slices.Repeat([]string{key}, count)...) }
@@ -27,7 +29,7 @@ func (s *screen) hasFrameOn(id view.NodeID) {
 func openRingToTick(t *testing.T, lines ...string) *screen {
 	s := openToTick(t, lines...)
 	s.Press("1")
-	s.Shows("1 ring")
+	s.Shows("1ring")
 	return s
 }
 
@@ -177,8 +179,9 @@ func TestAWarningMovesNothingInTheHeader(t *testing.T) {
 		s := open(t, width, 35, "cluster", "run 20")
 		beforeStep := func() string { // the title is in the upper border of the picture
 			rows := strings.Split(s.M.View(), "\n")
-			header, _, _ := strings.Cut(rows[s.M.Layout().Header.Y], "step ")
-			return rows[0] + rows[1] + header
+			tabs, _, _ := strings.Cut(rows[0], "step ")
+			l := s.M.Layout()
+			return fmt.Sprint(tabs, rows[1], l.Panes[frame.TimelinePane], string([]rune(rows[l.Header.Y])[l.Playing.X:]))
 		}
 		calm := beforeStep()
 		s.Do("isolate 3")

@@ -211,7 +211,7 @@ func TestSingleTimersSayWhatWaits(t *testing.T) {
 		}
 	}
 	s := openToTick(t, "tick all 2", "tick 1 25")
-	s.Shows("tick 2 (n1 +25)")
+	s.Shows("tick 2 ", "ticks: n1 +25")
 	s.Enter("why leader")
 	s.Shows("n1 cannot ask for votes")
 }

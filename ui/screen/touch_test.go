@@ -206,7 +206,7 @@ func TestNarrowLogsListTheContentOfTheirEntries(t *testing.T) {
 	s := openPhone(t)
 	s.Do("put x blue", "settle")
 	s.tapButton("view", "logs")
-	s.Shows("▐2/5▌    x=blue")
+	s.Shows("▐2/5▌      x=blue")
 }
 
 func TestATapOnTheHeadingOfALogOffersItsNode(t *testing.T) {

@@ -14,7 +14,7 @@ import (
 // drawClock draws the tick and the step, each in its own columns. The step is in the colour of a warning while it is an older one.
 func drawClock(f *frame.Frame, c grid.Canvas, place grid.Rect) {
 	tick, step := place, place
-	tick.W = place.W / 2
+	tick.W = (place.W - 1) / 2
 	step.X, step.W = tick.Right(), place.W-tick.W
 	if !f.Recorded() {
 		drawCounter(c.Sub(tick), f.T("tick "), paint.In(paint.Strong, fmt.Sprint(f.View().Tick)))

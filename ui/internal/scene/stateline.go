@@ -17,12 +17,23 @@ import (
 // drawStateLine draws the alert, and whether the schedule plays. A recording has its time there.
 func drawStateLine(f *frame.Frame, c grid.Canvas, l *frame.Layout) {
 	slot := c.Sub(l.Alert)
-	drawRight(slot, withNote(alerts(f), formatNote(f, l)).within(slot.W()))
+	drawRight(slot, formatAlert(f, l).within(slot.W()))
+	if isCalm(f) {
+		return
+	}
 	state := formatPlaying(f)
 	if f.Recorded() {
 		state = slices.Concat(onlySign(state), []paint.Piece{paint.Plain(" ")}, formatTime(f))
 	}
 	drawPlaying(f, c.Sub(l.Playing), state)
+}
+
+// formatAlert returns the wordings for the slot of the alert.
+func formatAlert(f *frame.Frame, l *frame.Layout) forms {
+	if isCalm(f) {
+		return warningsOfPage(f)
+	}
+	return withNote(alerts(f), formatNote(f, l))
 }
 
 // drawRight draws a text at the right end of a slot, and cuts it to that slot.
@@ -95,6 +106,8 @@ func formatNote(f *frame.Frame, l *frame.Layout) forms {
 		return forms{{past, paint.Label(" " + f.T("step ") + strconv.Itoa(v.Step) + f.F(" of %d", f.Newest))}, {past}}
 	case hasBoxes(l) && (len(v.Leaders()) > 1 || v.KnownLeader() != v.Leader()):
 		return leaderAndTerm(f)[1:]
+	case f.Lesson != nil && !hasBoxes(l) && l.Faults.Empty(): // it has no foot that names the leader
+		return leaderAndTerm(f)
 	case f.Lesson != nil: // it ticks single nodes to set its scene
 		return nil
 	}

@@ -21,7 +21,12 @@ func Rows(in lang.Language, l *frame.Lesson, width int) int {
 	return 1 + findHeights(in, l, width).least
 }
 
-// RoomyRows is Rows for a picture that can spare rows. It rounds the height up, so that most pages have the same one.
+// MostRows is Rows with room for each wrong answer and each hint.
+func MostRows(in lang.Language, l *frame.Lesson, width int) int {
+	return 1 + findHeights(in, l, width).most
+}
+
+// RoomyRows is MostRows for a picture that can spare rows. It rounds the height up, so that most pages have the same one.
 func RoomyRows(in lang.Language, l *frame.Lesson, width int, isHigh bool) int {
 	most, choices := findHeights(in, l, width).most, []int{usualRows, roomAbove}
 	switch {

@@ -34,9 +34,15 @@ func drawPages(f *frame.Frame, c grid.Canvas, rows int) {
 	}
 }
 
-// DrawProgress draws a dot for each page into the middle of a border, if they fit.
-func DrawProgress(l *frame.Lesson, border grid.Canvas) {
+// DrawProgress draws a dot for each page into the middle of a border, if they fit. In free play, it names the way back instead.
+func DrawProgress(f *frame.Frame, border grid.Canvas) {
 	const ends = 6
+	l := f.Lesson
+	if l.Away {
+		back := formatWayBack(f)
+		paint.Write(border, (border.W()-paint.Width(back))/2, 0, border.W(), back...)
+		return
+	}
 	gap := " "
 	if 2*l.Steps+ends > border.W() {
 		gap = ""

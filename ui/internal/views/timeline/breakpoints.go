@@ -14,8 +14,8 @@ import (
 // valueColumns is the room for " = " and the value of a watch. It is fixed, so that the line keeps its length.
 const valueColumns = 14
 
-// usualColumns is the room for the labels on a screen of 80 columns.
-const usualColumns = 32
+// usualColumns is the room for the labels of two watches.
+const usualColumns = 46
 
 // drawBreakpoints draws the watches and then the breakpoints at the right end of a row, and counts those that do not fit.
 // If some do not, the watches that have just changed take the room. It returns the rest of the row.
