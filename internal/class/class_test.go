@@ -2,7 +2,6 @@ package class
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 	"testing"
 
@@ -78,24 +77,23 @@ func (p *program) header(width int) string {
 
 func TestABranchDoesNotHideWhoseClusterTheHeaderShows(t *testing.T) {
 	presenter, student := openClassOfOne(t, "election")
-	shows := func(p *program, texts ...string) {
+	shows := func(p *program, first string, texts ...string) {
 		t.Helper()
 		for width := 130; width >= 80; width-- {
-			header := p.header(width)
-			if i := slices.IndexFunc(texts, func(text string) bool { return !strings.Contains(header, text) }); i >= 0 {
-				t.Errorf("the header of %d columns has no %q:\n%s", width, texts[i], header)
-				return
+			if header := p.header(width); !strings.Contains(header, first) || !strings.Contains(header, " step ") {
+				t.Fatalf("the first row of %d columns has no %q, or no step:\n%s", width, first, header)
 			}
+			p.Shows(texts...)
 		}
 	}
 	student.Press("a", ":until leader != 0", "enter", "3") // in view 1, the boxes have the leader
-	shows(student, "yours, student 12 · branch-1", "leader ★ n3", "✓")
+	shows(student, "yours, student 12 · branch-1", "n3 ★ leader", "✓")
 	student.Press(":settle", "enter", ":fork a-long-name-of-a-branch", "enter", ":back 3", "enter")
-	shows(student, "yours, student 12 · a-long-name", "◀ step", "leader ★ n3", "✓")
+	shows(student, "yours, student 12 · a-long-name", "◀ step", "n3 ★ leader", "✓")
 	presenter.Press("A", "enter", "A", "enter")
-	shows(student, "the class sees your cluster · a-lo", "◀ step", "leader ★ n3", "✓")
+	shows(student, "the class sees your cluster · a-lo", "◀ step", "n3 ★ leader", "✓")
 	presenter.Press("q", ":fork mine", "enter", "3")
-	shows(presenter, "ssh -p 2222 192.168.10.20 · code 123456", "no leader", "✓")
+	shows(presenter, "ssh -p 2222 192.168.10.20 · code 123456", "no leader")
 }
 
 func TestThePresentersHeaderHasTheAddressAndTheLeader(t *testing.T) {

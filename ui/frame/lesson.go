@@ -189,11 +189,14 @@ func computeSlide(s Screen) Layout {
 	if l.TooSmall {
 		return l
 	}
-	for _, r := range append(l.parts(), &l.Header, &l.Alert, &l.Playing, &l.Tabs, &l.Lesson, &l.Status, &l.Faults, &l.Foot, &l.Panes[TimelinePane]) {
+	for _, r := range append(l.parts(), &l.Alert, &l.Playing, &l.Tabs, &l.Lesson, &l.Status, &l.Faults, &l.Foot, &l.Panes[TimelinePane]) {
 		r.X += (whole.W - s.W) / 2
 		r.Y += (whole.H - s.H) / 2
 	}
-	l.Screen, l.Address.W = whole, whole.W
+	l.Screen, l.Address.W, l.Header = whole, whole.W, l.Foot
+	if !l.HasFrames {
+		l.Header, _ = above(whole, 1)
+	}
 	_, l.Keys = below(whole, 1)
 	return l
 }

@@ -55,14 +55,14 @@ func TestThePictureOfASlideBeginsInTheSameRow(t *testing.T) {
 	for _, language := range []string{"en", "zh"} {
 		for _, l := range frametest.Some(t, labtest.Sample(walkthrough.Own(language).All(), 6)) {
 			s := present(t, 80, 24, l)
-			want := titleAndText
+			want, page := titleAndText, -1
 			for w := walkOf(s.M); w.Current() != nil; s.Press(" ") {
 				rows := s.M.Layout().Lesson.H
 				switch {
-				case w.Question() == nil:
+				case w.Question() == nil && w.Task() == nil:
 					want = titleAndText
-				case w.OpenQuestion() != nil: // it has the rows for its premise, and its answer keeps them
-					want = max(rows, titleAndText)
+				case w.Step != page: // it has the rows for its premise or its hints, and keeps them
+					want, page = max(rows, titleAndText), w.Step
 				}
 				if rows != want {
 					s.failf("the text of %s has %d rows", l.File, rows)
@@ -75,11 +75,11 @@ func TestThePictureOfASlideBeginsInTheSameRow(t *testing.T) {
 func TestTheHeaderHasOneWordingForABlockedCluster(t *testing.T) {
 	s := present(t, 84, 24, walkthrough.Own("en").Find("members"))
 	s.goTo(lessonstate.Position{Step: 3, Ran: true})
-	s.Shows("! n1 cannot commit: n3 n4 missing")
+	s.Shows("! n1 cannot commit: n3 is down, link n1->n4 is cut")
 	s.goTo(lessonstate.Position{Step: 4})
 	s.Lacks("✓ safe", "! n1")
 	s.goTo(lessonstate.Position{Step: 4, Ran: true})
-	s.Shows("! n1 cannot commit: n3 n4 missing")
+	s.Shows("! n1 cannot commit: n3 is down, link n1->n4 is cut")
 }
 
 func TestALessonCutsNoEntryAndNoCommand(t *testing.T) {

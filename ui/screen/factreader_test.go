@@ -229,7 +229,7 @@ var factReaders = map[string]func(r *viewReader){
 			r.want(r.box(id), `(?s)(beat|Hb)\b.*\b%d of %d`, r.View().Node(id).HeartbeatElapsed, r.Settings.Heartbeat)
 		}
 	},
-	"step in the header": func(r *viewReader) { r.want(r.rows[r.layout.Header.Y], ` step %d `, r.At) },
+	"step in the header": func(r *viewReader) { r.want(r.rows[0], ` step %d `, r.At) },
 	"cause in the title": func(r *viewReader) { r.want(r.title(), `%v from %v`, r.lastDelivery().Type, r.lastDelivery().From) },
 	"cause in the list": func(r *viewReader) {
 		m := r.lastDelivery()

@@ -1,7 +1,6 @@
 package scene
 
 import (
-	"fmt"
 	"strconv"
 	"strings"
 
@@ -17,21 +16,21 @@ func drawClock(f *frame.Frame, c grid.Canvas, place grid.Rect) {
 	tick.W = (place.W - 1) / 2
 	step.X, step.W = tick.Right(), place.W-tick.W
 	if !f.Recorded() {
-		drawCounter(c.Sub(tick), f.T("tick "), paint.In(paint.Strong, fmt.Sprint(f.View().Tick)))
+		drawCounter(c.Sub(tick), f.T("tick "), paint.In(paint.Strong, strconv.Itoa(f.View().Tick)), false)
 	}
 	number := paint.In(paint.Strong, strconv.Itoa(f.View().Step))
 	if f.Past() {
 		number.Style = paint.Warn
 	}
-	drawCounter(c.Sub(step), f.T("step "), number)
+	drawCounter(c.Sub(step), f.T("step "), number, true)
 }
 
-// drawCounter draws a blank, a label and a number. A long number takes its columns from the end of the label.
-func drawCounter(c grid.Canvas, label string, number paint.Piece) {
+// drawCounter draws a label and a number between two blanks. A long number takes its columns from the end of the label.
+func drawCounter(c grid.Canvas, label string, number paint.Piece, isLast bool) {
 	c.Text(0, 0, paint.Dim, " "+label)
 	x := min(1+grid.Width(label), c.W()-len(number.Text))
 	end := c.Text(x, 0, number.Style, number.Text)
-	if end < c.W()-1 { // in a border, the last column can be a corner
+	if isCorner := isLast && end == c.W()-1; !isCorner { // in a border, it must stay
 		c.Text(end, 0, paint.Text, " ")
 	}
 }
