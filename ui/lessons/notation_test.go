@@ -71,7 +71,7 @@ func TestAMarkedStageIsVisibleBelowAnyText(t *testing.T) {
 func TestATaskWithoutRoomForTheStagesKeepsItsRing(t *testing.T) {
 	t.Parallel()
 	const task = "~~~task\nCrash n2.\nstudent faults=1\n# n2 is down\nexpect !node(2).up\nsolution:\ncrash 2 at advance\nsettle\n~~~\n"
-	s := openLesson(t, 80, 24, lessonWith("## A\nOne.\n\nTwo.\n\nThree.\n\nFour.\n~~~raft view=ring\ncluster nodes=5\n~~~\n"+task))
+	s := openLesson(t, 80, 24, lessonWith("## A\nOne.\n\nTwo.\n\nThree.\n~~~raft view=ring\ncluster nodes=5\n~~~\n"+task))
 	s.Shows("Ready of")
 	if l := s.M.Layout(); l.Ring.Nodes == 0 || !l.Panes[frame.StagesPane].Empty() {
 		s.failf("want the ring, and no stages")

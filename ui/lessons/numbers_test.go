@@ -16,23 +16,23 @@ func TestALessonHasNumbersOnlyIfItsStepOrItsReaderAsks(t *testing.T) {
 	s := openLesson(t, 120, 35, head+steps)
 	walkTo := func(step int) { s.Send(func() { s.lesson().walkTo(s.M, lessonstate.Position{Step: step, Ran: true}) }) }
 	walkTo(1)
-	s.Shows("n1's progress", "5→6")
+	s.Shows("applied", "5→6")
 	walkTo(0)
 	s.Shows("election timer", "▱▱")
-	s.Lacks("n1's progress", "# numbers")
+	s.Lacks("applied", "# numbers")
 	s.Press("#")
-	s.Shows("n1's progress")
+	s.Shows("applied")
 	walkTo(2)
-	s.Lacks("n1's progress")
+	s.Lacks("applied")
 	s.Press("#")
 	s.Shows("this step of the lesson chooses its picture")
 }
 
-func TestTheRingOfAUsersLessonHasVoteAndCommitWhereRoomIsLeft(t *testing.T) {
-	for _, show := range []string{"", "show=progress"} {
-		step := "## Columns\n```raft view=ring " + show + "\nsettle\ncampaign 1\nsettle\n---\n```\n"
-		s := openLesson(t, 200, 60, lessonWith(step))
-		s.Shows("vote commit applied")
+func TestTheSizeDoesNotGiveALessonNumbers(t *testing.T) {
+	for show, hasNumbers := range map[string]bool{"": false, "show=logs": false, "show=numbers": true} {
+		s := openLesson(t, 200, 60, lessonWith("## Columns\n```raft view=ring "+show+"\nsettle\ncampaign 1\nsettle\n---\n```\n"))
+		if shown := s.M.View(); strings.Contains(shown, "vote n1") != hasNumbers || strings.Contains(shown, "applied") != hasNumbers {
+			t.Errorf("%q must have numbers: %t\n%s", show, hasNumbers, shown)
+		}
 	}
-	openLesson(t, 200, 60, lessonWith("## Plain\n```raft view=ring show=logs\nsettle\n---\n```\n")).Lacks("vote commit")
 }

@@ -80,7 +80,7 @@ func TestACrashOfTheTeacherKeepsThePictureSimple(t *testing.T) {
 func TestTheRingRecallsOnlyTheMarkedMessagesOfItsPage(t *testing.T) {
 	const setup = "settle\ncampaign 1\nsettle\n---\n"
 	for _, c := range []struct{ commands, mark, shows, lacks string }{
-		{"put x 1\nready 1\ndrop 1->2\nrun 3", "MsgApp", "x=1 dropped", "Heartbeat"},
+		{"put x 1\nready 1\ndrop 1->2\nrun 3", "MsgApp", "x=1 · dropped", "Heartbeat"},
 		{"put x 1\nready 1\ndrop 1->2\nrun 3", "MsgAppResp", "AppResp ✗ hint 2/4", "dropped"},
 		{"put x 1\nsettle", "MsgApp", "MsgApp 2/5 x=1", "commit 5"},
 		{"put x 1\nsettle", "MsgVote", "leader", "Msg"},
@@ -150,7 +150,7 @@ func TestAPresenterCanTakeBackOneClickTooMany(t *testing.T) {
 func TestTheVotersOfEitherOfTwoLeadersAreMembers(t *testing.T) {
 	s := present(t, 80, 24, walkthrough.OwnLesson("en", "members"))
 	s.goTo(lessonstate.Position{Step: 8, Ran: true})
-	s.Shows("n2 ★", "n3 ★", "partition A: n1 n2 | B: n3 n4 n5", "on n2: voters n1 n2 n3, quorum 2 of 3", "quorum 3 of 5")
+	s.Shows("n2 ★", "n3 ★", "partition n1 n2 | n3", "║", "on n2: voters n1 n2 n3, quorum 2 of 3", "quorum 3 of 5")
 	s.Lacks("no member")
 }
 

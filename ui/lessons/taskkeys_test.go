@@ -214,7 +214,7 @@ func TestATaskAboutAVoteShowsItAndOffersASingleStep(t *testing.T) {
 	l := walkthrough.OwnLesson("en", "save-before-send")
 	s := openTask(t, l, l.Tasks()[0])
 	s.Press("tab", "e", "tab", "e", ")", ")", ")", " ")
-	s.Shows("–→n1", "(✓ granted)", "✓ send  ▶ save-wal", "space step")
+	s.Shows(" vote match next", "  n1     –    –", "MsgVoteResp ✓", "✓ send  ▶ save-wal", "space step")
 }
 
 func TestTheMenuOfFaultsLeadsToASingleMessage(t *testing.T) {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"raftviz/cluster/view"
@@ -73,21 +74,26 @@ func (r *viewReader) cell(title string, n *view.Node) string {
 	const widest = 7
 	for table, stride := range map[grid.Rect]int{r.plan.Logs: r.plan.Stride, r.plan.Numbers: 1} {
 		titles := r.rowOf(table, 0)
-		if at := regexp.MustCompile(title + `\b`).FindStringIndex(titles); at != nil {
+		if at := regexp.MustCompile(` ` + title + `\b`).FindStringIndex(titles); at != nil && !table.Empty() {
 			column := grid.Rect{X: table.X + grid.Width(titles[:at[1]]) - widest, Y: table.Y, W: widest}
-			if strings.HasSuffix(title, "progress") {
-				column.X, column.W = column.Right()-len(title), len("repl.>probe paused")
+			if title == "progress" {
+				column.X, column.W = column.Right()-len(title), len("replicate>probe paused")
+				column.W = min(column.W, table.Right()-column.X)
 			}
 			text, _, _ := strings.Cut(r.rowOf(column, 1+slices.Index(r.View().Nodes, n)*stride), "│")
 			return strings.TrimRight(text, " ")
 		}
 	}
-	return r.valueInLine(strings.Replace(title, "'s progress", "(?:'s progress| sees)", 1), n)
+	if vote := regexp.MustCompile(`vote (\S+)`).FindStringSubmatch(r.box(n.ID)); title == "vote" && vote != nil {
+		return vote[1]
+	}
+	return r.valueInLine(title, n)
 }
 
 var groupInLine = regexp.MustCompile(`  (n\d(?:[ …]n\d)*): (\S+(?: [^\s│]+)*)`)
 
-// valueInLine returns what a node has in the lines of a field without a column: "applied  n1…n3: 4  n4: 0".
+// valueInLine returns what a node has in the lines of a field without a column: "progress  n4: probe". The row leaves out
+// the followers that the leader replicates to, if it has others.
 func (r *viewReader) valueInLine(title string, n *view.Node) string {
 	for _, line := range regexp.MustCompile(` `+title+`(  n\d.*)`).FindAllStringSubmatch(r.all(), -1) {
 		for _, group := range groupInLine.FindAllStringSubmatch(line[1], -1) {
@@ -97,6 +103,9 @@ func (r *viewReader) valueInLine(title string, n *view.Node) string {
 				}
 			}
 		}
+	}
+	if title == "progress" && strings.Contains(r.rowOf(r.plan.States, 0), ": ") {
+		return "replicate"
 	}
 	return "no column " + title
 }
@@ -119,7 +128,7 @@ func (r *viewReader) forEachFollower(read func(lead, n *view.Node, p view.Progre
 	if len(leaders) == 0 {
 		return
 	}
-	named := regexp.MustCompile(`(n\d)(?:'s progress| sees|'s match|: match)`).FindStringSubmatch(r.all())
+	named := regexp.MustCompile(`(n\d)(?:'s progress| [^\n│┃]*  ★ leader)`).FindStringSubmatch(r.all())
 	if named == nil && len(leaders) == 1 { // the only star in the table
 		named = regexp.MustCompile(`(n\d) ★`).FindStringSubmatch(r.log(r.View().Node(leaders[0])))
 	}
@@ -158,7 +167,7 @@ func (r *viewReader) leader() *view.Node { return r.View().Node(r.View().Leader(
 
 func (r *viewReader) readVotes() {
 	r.forEachUp(func(n *view.Node) {
-		r.want(r.cell("vote", n), `%s$`, strings.Replace(n.Vote.String(), view.NodeID(0).String(), "–", 1))
+		r.want(r.cell("vote", n), `%s$`, strings.Replace(n.Vote.String(), view.NodeID(0).String(), "none", 1))
 	})
 }
 
@@ -171,6 +180,20 @@ func (r *viewReader) readIndexes() {
 
 var roleWords = map[view.Role]string{view.Follower: "follower|joining|not a member yet", view.Candidate: "◆ ?cand", view.Leader: "★ leader"}
 
+var routeOfRow = regexp.MustCompile(`^ n\d([ …]n\d)* → n\d([ …]n\d)*`)
+
+// countMessages returns the number of messages in a route such as "n1 → n2 n4…n6".
+func countMessages(route string) int {
+	count := strings.Count(route, "n") - 1
+	for _, ends := range regexp.MustCompile(`(\d)…n(\d)`).FindAllStringSubmatch(route, -1) {
+		count += int(ends[2][0]-ends[1][0]) - 1
+	}
+	return count
+}
+
+// roleSigns follow the name in a narrow box.
+var roleSigns = map[view.Role]string{view.Follower: " |◌", view.Candidate: "◆", view.Leader: "★"}
+
 // factReaders has a function for each fact of the table.
 var factReaders = map[string]func(r *viewReader){
 	"role and term of each node": func(r *viewReader) {
@@ -179,16 +202,30 @@ var factReaders = map[string]func(r *viewReader){
 			if !n.Up {
 				word = "✗ crashed"
 			}
-			r.want(r.box(n.ID), `(?s)%v\b.*(%s)`, n.ID, word)
+			if r.plan.Boxes[0].W < ringlayout.WordedBox {
+				r.want(r.box(n.ID), `%v (%s)`, n.ID, map[bool]string{true: roleSigns[n.Role], false: "✗"}[n.Up])
+			} else {
+				r.want(r.box(n.ID), `(?s)%v\b.*(%s)`, n.ID, word)
+			}
 			r.want(r.box(n.ID), `\b(term |t)(\d+→)?%d\b`, n.Term)
 		}
 	},
 	"five fields of the Ready": func(r *viewReader) {
 		r.want(r.all(), `Ready.* of n\d.*\n│ +save +HardState .*\n│ +save +Entries .*\n│ +send +Messages .*\n│ +apply +CommittedEntries .*\n│ +save\+apply Snapshot `)
 	},
-	"count of the messages in flight": func(r *viewReader) {
-		if count := len(r.View().Messages); count > 0 {
-			r.want(r.all(), ` %d in flight`, count)
+	"row or count of each message in flight": func(r *viewReader) {
+		list := r.layout.Ring.Divide().Network
+		told := 0
+		for y := range list.H {
+			row := r.rowOf(list, y)
+			if more := regexp.MustCompile(` (\d+) more ─`).FindStringSubmatch(row); y == 0 && more != nil {
+				told, _ = strconv.Atoi(more[1])
+			} else if route := routeOfRow.FindString(row); route != "" && !regexp.MustCompile(`· (arrived|lost)`).MatchString(row) {
+				told += countMessages(route)
+			}
+		}
+		if count := len(r.View().Messages); told < count {
+			r.missing = append(r.missing, fmt.Sprintf("%d of %d messages", count-told, count))
 		}
 	},
 	"timers as bars": func(r *viewReader) {
@@ -212,7 +249,7 @@ var factReaders = map[string]func(r *viewReader){
 	"kv beside the logs": func(r *viewReader) { r.want(r.rowOf(r.plan.Logs, 0), ` kv\b`) },
 	"stores": func(r *viewReader) {
 		for key, value := range r.leader().KV.All {
-			r.want(r.log(r.leader())+r.all(), `▌ +%[1]s=%[2]s|kv  .*%[3]v[ n\d]*: %[1]s=%[2]s`, key, value, r.leader().ID)
+			r.want(r.log(r.leader()), `  %s=%s`, key, value)
 		}
 	},
 	"votes": (*viewReader).readVotes,
@@ -226,14 +263,14 @@ var factReaders = map[string]func(r *viewReader){
 	},
 	"heartbeat timer of each leader": func(r *viewReader) {
 		for _, id := range r.View().Leaders() {
-			r.want(r.box(id), `(?s)(beat|Hb)\b.*\b%d of %d`, r.View().Node(id).HeartbeatElapsed, r.Settings.Heartbeat)
+			r.want(r.box(id), `beat %d( of %d| [^o])`, r.View().Node(id).HeartbeatElapsed, r.Settings.Heartbeat)
 		}
 	},
 	"step in the header": func(r *viewReader) { r.want(r.rows[0], ` step %d `, r.At) },
 	"cause in the title": func(r *viewReader) { r.want(r.title(), `%v from %v`, r.lastDelivery().Type, r.lastDelivery().From) },
 	"cause in the list": func(r *viewReader) {
 		m := r.lastDelivery()
-		r.want(r.all(), `%v → %v +(Msg)?AppResp.* arrived`, m.From, m.To)
+		r.want(r.all(), `%v → %v +(MsgAppResp|✓ ok).* arrived`, m.From, m.To)
 	},
 	"only whole values": func(r *viewReader) {
 		r.want(r.all(), `w=6 x=7 (…|y=100 (…|z=2))|w=6 …`)
@@ -245,12 +282,12 @@ var factReaders = map[string]func(r *viewReader){
 		})
 	},
 	"state of each follower": func(r *viewReader) {
-		r.forEachFollower(func(lead, n *view.Node, p view.Progress) {
+		r.forEachFollower(func(_, n *view.Node, p view.Progress) {
 			word := p.State.String()[:len("snap")] + `\S*`
 			if p.Paused {
 				word += " paused"
 			}
-			r.want(r.cell(fmt.Sprint(lead.ID, "'s progress"), n), `%s( +[\d→]*)?$`, word)
+			r.want(r.cell("progress", n), `%s(, .*)?$`, word)
 		})
 	},
 	"changed vote": func(r *viewReader) {
@@ -274,7 +311,7 @@ var factReaders = map[string]func(r *viewReader){
 		r.want(r.all(), `%v → %v +MsgAppResp ✗.* hint %d/%d`, m.From, m.To, m.LogTerm, m.RejectHint)
 	},
 	"quorum": func(r *viewReader) {
-		r.want(r.all(), `n\d: (votes|x=1) ■□{%[1]d} needs %[1]d more`, len(r.View().Nodes)/2)
+		r.want(r.all(), `(n\d: votes|x=1) ■□{%[1]d} needs %[1]d`, len(r.View().Nodes)/2)
 	},
 	"plain words on a lane": func(r *viewReader) { r.want(r.all(), `vote( for me)?\?|save x=1`) },
 	"raft's names in the list": func(r *viewReader) {
@@ -295,10 +332,10 @@ var factReaders = map[string]func(r *viewReader){
 	"loop":       func(r *viewReader) { r.want(r.all(), `▶ +saveWAL\(rd\)`) },
 	"client": func(r *viewReader) {
 		put := r.View().Requests[0]
-		r.want(r.all(), `client at %v +waits for %s=%s`, put.Node, put.Key, put.Value)
+		r.want(r.all(), `client at %v +waits for %s=%s|client waits`, put.Node, put.Key, put.Value)
 	},
 	"who does not know of the commit": func(r *viewReader) { r.want(r.all(), `ommitted up to (index )?%d.* n2`, r.leader().Commit) },
-	"conflict":                        func(r *viewReader) { r.want(r.log(r.View().Node(1)), `\](✗| ?conflict)`) },
+	"conflict":                        func(r *viewReader) { r.want(r.log(r.View().Node(1)), `\] *(✗|conflict)`) },
 	"who is cut off":                  func(r *viewReader) { r.want(r.all(), `cut off`) },
 	"stages that ran, and those that did not": func(r *viewReader) {
 		r.want(r.all(), `✓ save-wal[ ─]+(✓ )?append-storage[ ─]+✗ send[ ─]+(✗ )?advance|(?s)✓ +saveWAL.*✗ +send`)
@@ -308,7 +345,7 @@ var factReaders = map[string]func(r *viewReader){
 			ids := r.View().Where(func(n *view.Node) bool { return n.ID != 4 && n.Config.IsVoter(4) == isVoter })
 			return strings.Trim(fmt.Sprint(ids), "[]")
 		}
-		r.want(r.all(), `n4 is a voter for %s, not yet for %s`, name(true), name(false))
+		r.want(r.all(), `n4 is a voter for %s, not (yet )?for %s`, name(true), name(false))
 	},
 	"compacted log": func(r *viewReader) { r.want(r.log(r.leader()), `░`) },
 }

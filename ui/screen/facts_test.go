@@ -16,7 +16,7 @@ import (
 // factreader_test.go says how each fact is read from the cells, and which value of the step it must equal.
 //
 // Only the row of boxes has the leader that each node follows, the term of each folded entry, the number of each message,
-// how many nodes match a stale leader, and the role as a word with more than five nodes on a small screen.
+// how many nodes match a stale leader, and the role as a word with five or more nodes on a small screen.
 
 // situations has the commands that follow the election of n1.
 var situations = map[string]string{
@@ -56,14 +56,15 @@ var factTable = []struct {
 	{each, 5, "role and term of each node", both, "80x24"},
 	{each, 3, "five fields of the Ready", both, "80x24"},
 	{each, 5, "five fields of the Ready", both, "80x24"},
-	{each, 3, "count of the messages in flight", both, "80x24"},
-	{each, 5, "count of the messages in flight", both, "80x24"},
+	{each, 3, "row or count of each message in flight", both, "80x24"},
+	{each, 5, "row or count of each message in flight", both, "80x24"},
 	{each, 3, "timers as bars", simple, "80x24"},
 	{each, 5, "timers as bars", simple, "80x24"},
 	{each, 3, "timers and timeouts", numbers, "80x24"},
 	{each, 5, "timers and timeouts", numbers, "80x24"},
 	{each, 3, "kv beside the logs", simple, "80x24"},
 	{each, 5, "kv beside the logs", simple, "80x24"},
+	{each, 5, "kv beside the logs", numbers, "120x35"},
 	{each, 3, "vote, commit and applied", numbers, "100x30"},
 	{each, 5, "vote, commit and applied", numbers, "120x35"},
 	{each, 3, "match and next", numbers, "80x24"},
@@ -73,7 +74,7 @@ var factTable = []struct {
 	{each, 4, "role and term of each node", both, "80x24"},
 	{each, 4, "timers as bars", simple, "80x24"},
 	{each, 4, "timers and timeouts", numbers, "80x24"},
-	{each, 4, "commit and applied", numbers, "80x24"},
+	{each, 4, "commit and applied", numbers, "120x35"},
 	{each, 4, "match and next", numbers, "80x24"},
 	{each, 4, "state of each follower", numbers, "80x24"},
 	{each, 3, "heartbeat timer of each leader", numbers, "80x24"},
@@ -88,16 +89,17 @@ var factTable = []struct {
 	{"commit", 5, "cause in the list", both, "80x24"},
 	{"waiting Ready", 3, "cause in the title", both, "80x24"},
 	{"crash in a Ready", 3, "cause in the title", both, "80x24"},
-	{"new member", 3, "commit and applied", numbers, "80x24"},
+	{"new member", 3, "commit and applied", numbers, "120x35"},
 	{"new member", 3, "state of each follower", numbers, "80x24"},
-	{"committed change", 3, "commit and applied", numbers, "80x24"},
+	{"committed change", 3, "commit and applied", numbers, "120x35"},
 	{"committed change", 3, "state of each follower", numbers, "80x24"},
 	{"long store", 3, "only whole values", both, "80x24"},
 
 	{"election", 3, "vote, commit and applied", numbers, "80x24"},
-	{"election", 5, "votes", numbers, "80x24"},
-	{"election", 5, "quorum", both, "80x24"},
-	{"election", 5, "changed vote", numbers, "80x24"},
+	{"election", 5, "votes", numbers, "120x35"},
+	{"election", 5, "quorum", simple, "80x24"},
+	{"election", 5, "quorum", numbers, "100x30"},
+	{"election", 5, "changed vote", numbers, "120x35"},
 	{"election", 3, "cause with the candidate's last entry", numbers, "80x24"},
 	{"election", 3, "plain words on a lane", simple, "80x24"},
 
@@ -114,7 +116,7 @@ var factTable = []struct {
 	{"put, saved", 3, "quorum", both, "80x24"},
 	{"put, saved", 5, "quorum", both, "80x24"},
 	{"put, saved", 5, "client", both, "80x24"},
-	{"put, saved", 3, "raft's names in the list", both, "80x24"},
+	{"put, saved", 3, "raft's names in the list", numbers, "80x24"},
 	{"put, saved", 3, "plain words on a lane", simple, "80x24"},
 
 	{"refusal", 3, "vote, commit and applied", numbers, "80x24"},
@@ -122,7 +124,7 @@ var factTable = []struct {
 	{"refusal", 3, "newest entry with its content", both, "80x24"},
 	{"refusal", 3, "cause with the refused index and the hint", numbers, "80x24"},
 	{"refusal", 5, "cause with the refused index and the hint", numbers, "80x24"},
-	{"refusal", 3, "hint in the list", both, "80x24"},
+	{"refusal", 3, "hint in the list", numbers, "120x35"},
 	{"refusal", 3, "changed next", numbers, "80x24"},
 	{"refusal", 5, "changed next", numbers, "80x24"},
 	{"refusal", 3, "stores", both, "80x24"},
@@ -143,7 +145,7 @@ var factTable = []struct {
 
 	{"snapshot", 3, "compacted log", both, "80x24"},
 	{"snapshot", 5, "compacted log", both, "80x24"},
-	{"snapshot", 3, "raft's names in the list", both, "80x24"},
+	{"snapshot", 3, "raft's names in the list", numbers, "80x24"},
 	{"snapshot", 3, "state of each follower", numbers, "80x24"},
 }
 

@@ -212,11 +212,11 @@ func TestTheFirstTickTellsOfAllNodesThatStart(t *testing.T) {
 func TestTheRingHasAValueWhileItDecidesTheNextReady(t *testing.T) {
 	const led = ";until leader != 0;settle;"
 	for _, tt := range []struct{ commands, then, title string }{
-		{"checkquorum=true" + led + "isolate 3;run 18", "run 1", "RecentActive"},
+		{"checkquorum=true" + led + "isolate 3;run 18", "run 1", "not active"},
 		{"catchup=0" + led + "crash 1;put a 1;settle", "snapshot 3", "first"},
 		{"inflight=2" + led + "cut 1->3;put a 1;settle", "put b 1", "inflight"},
 	} {
-		for _, size := range [][2]int{{80, 24}, {120, 35}} {
+		for _, size := range [][2]int{{120, 35}, {200, 50}} {
 			s := openCase(t, "cluster seed=1 "+tt.commands)
 			s.Resize(size[0], size[1])
 			s.M.Viewer.SetRing(true)

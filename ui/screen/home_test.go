@@ -559,11 +559,12 @@ func TestAScreenRefusesWhatNeedsAMissingFeature(t *testing.T) {
 	s.Shows("cannot read the files")
 }
 
-func TestTickByTickHasTheNumbersAndPlainWordsOnItsLanes(t *testing.T) {
+func TestTickByTickHasTheNumbersAndRaftsNames(t *testing.T) {
 	p := openAtHome(t, 120, 35)
 	p.Press("down", "down", "down", "enter", "1") // the tests begin with the row of boxes
 	for i := 0; i < 20 && !strings.Contains(p.M.View(), "candidate"); i++ {
 		p.Press(".")
 	}
-	p.Shows("vote for me?", "MsgVote", "commit applied", "# simpler")
+	p.Shows("─ MsgVote ─", "commit  applied", "# simpler")
+	p.Lacks("vote for me?")
 }

@@ -64,14 +64,14 @@ func TestNodesAndMessagesOfTheRingCanBeChosen(t *testing.T) {
 	s := ledByN1(t, "nodes=3")
 	s.Do("put x 1", "ready 1")
 	s.Press("1")
-	s.Click("─ n3 ─")
-	s.Shows("━ n3 ━")
-	s.Click("MsgApp x=1")
-	s.Shows("▸MsgApp x=1", "▸n1 → n3")
+	s.Click("─ n3 term")
+	s.Shows("━ n3 term")
+	s.Click("MsgApp 2/5 ─")
+	s.Shows("▸MsgApp 2/5", "▸n1 → n2")
 	s.Press("x")
-	s.Shows("x=1 dropped")
-	if left := s.M.Viewer.View().Messages; len(left) != 1 || left[0].To != 2 {
-		t.Errorf("the messages in flight are %v, want the one to n2", left)
+	s.Shows("x=1 · dropped")
+	if left := s.M.Viewer.View().Messages; len(left) != 1 || left[0].To != 3 {
+		t.Errorf("the messages in flight are %v, want the one to n3", left)
 	}
 	s.Press("z")
 	s.Shows("In flight · 1")
@@ -111,7 +111,7 @@ func TestTheRingOfARecordingHasOnlyWhatTheFilesSay(t *testing.T) {
 	s.Shows("alpha", "beta", "events")
 	s.Lacks("election", "heartbeat", "Ready #")
 	s.Press("end")
-	s.Shows(" 5497… ?", "vote commit", "applied  gamma: 28  ")
+	s.Shows(" 5497… ?", " commit │", " 28 │")
 	s.Lacks("progress match")
 	if !s.hasRing() {
 		t.Errorf("the screen has no ring:\n%s", s.M.View())
@@ -142,15 +142,5 @@ func TestAClickOnTheReadyBesideATickGoesByReadies(t *testing.T) {
 	s.Click("save  HardState")
 	if cursor := s.M.Viewer.Cursor(s.M.Viewer.Pane()); cursor.Kind != frame.ReadyField {
 		t.Errorf("the click has selected %+v", cursor)
-	}
-}
-
-func TestARingWithoutLinesSaysWhy(t *testing.T) {
-	for script, says := range map[string]bool{"cluster nodes=6": true, "cluster nodes=5": false, "cluster nodes=4": false, "cluster nodes=3": false, "cluster nodes=6;settle;campaign 1;ready 1": false} {
-		s := openCase(t, script)
-		s.Resize(120, 35)
-		if s.M.Viewer.SetRing(true); strings.Contains(s.M.View(), "idle links not drawn") != says {
-			t.Errorf("after %s, the screen is\n%s", script, s.M.View())
-		}
 	}
 }

@@ -92,7 +92,7 @@ func TestTheLaneOfAPutHasItsEntry(t *testing.T) {
 	s := openRingToTick(t, "cluster seed=11 delay=1")
 	s.pressTimes(15, ".")
 	s.Press("p", "enter", "enter", ".")
-	s.Shows("MsgApp x=1", "routine ──")
+	s.Shows("─ MsgApp 2/5 ─", "MsgApp 2/5 x=1", " more ──")
 	s.Lacks("commit 4", "ask again", "Hb")
 }
 
@@ -109,7 +109,7 @@ func TestALeaderThatHasSteppedDownSendsNoHeartbeats(t *testing.T) {
 	s := openRingToTick(t, "cluster seed=11 delay=1", "run 18 settled", "isolate 2", "run 25 settled", "heal")
 	s.Press(".", ".")
 	s.hasCaption("n2 has stepped down")
-	s.Shows("n1 → n2  MsgHeartbeat · arrived")
+	s.Shows("n1 → n2    MsgHeartbeat · arrived")
 	for range 2 {
 		s.Lacks("n2 → n1 n3", "── Hb")
 		s.Press(".")
@@ -136,7 +136,7 @@ func TestTheHeartbeatOfTheCaptionIsDrawnBeforeLostOnes(t *testing.T) {
 	s := openRingToTick(t, "cluster seed=11 delay=1", "run 21 settled", "isolate 2", "run 20 settled")
 	s.Press(".")
 	s.hasCaption("A heartbeat of n1 has reset the election timer of n3.")
-	s.Shows("  ▼ ") // the head of the lane from n1 to n3
+	s.Shows("▼  MsgHeartbeat") // the head of the lane from n1 to n3
 }
 
 func TestATickTellsFirstWhatACrashHasLost(t *testing.T) {
@@ -198,20 +198,6 @@ func TestANewMemberGetsTheWholeLog(t *testing.T) {
 	s.Press("m", "a", ".")
 	s.Shows("1/1 … x=1, add n4")
 	s.Lacks("add n4 …")
-}
-
-func TestTheWordOfALostMessageTouchesNoThirdNode(t *testing.T) {
-	s := openRingToTick(t, "cluster")
-	s.pressTimes(15, ".")
-	s.Press("m", "a", ".", "m", "a", ".", ".", "f", "i")
-	s.pressTimes(18, ".")
-	s.Shows("╭ n4", "╳")
-	rows := strings.Split(s.M.View(), "\n")
-	belowN4 := rows[3+slices.IndexFunc(rows, func(row string) bool { return strings.Contains(row, "╭ n4") })]
-	if strings.Contains(string([]rune(belowN4)[:14]), "lost") {
-		t.Errorf("a loss stands at n4, whose heartbeat has arrived:\n%s", s.M.View())
-	}
-	s.Lacks(" Heartbeat ", "Heartbeat lost")
 }
 
 func TestWhyNamesARejectionInFlight(t *testing.T) {

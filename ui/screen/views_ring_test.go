@@ -74,10 +74,10 @@ func TestWithoutNumbersThereIsNoCodeAt120x35(t *testing.T) {
 	s.Resize(120, 35)
 	s.Do("put x 1", "next")
 	s.Press("#") // from the row, it shows the ring with numbers
-	s.Shows("node.Advance()", "n1's progress")
+	s.Shows("node.Advance()", " progress ─")
 	s.Press("#")
 	s.Shows("── Timers", "CommittedEntries")
-	s.Lacks("node.Advance()", "n1's progress")
+	s.Lacks("node.Advance()", " progress ─")
 }
 
 func TestAConfigurationKeepsItsOwnUseOfTheKeyForNumbers(t *testing.T) {
@@ -96,9 +96,9 @@ func TestWithTwoLeadersTheProgressIsThatOfTheSelectedOne(t *testing.T) {
 	s := ledByN1(t, "nodes=3")
 	s.Do("isolate 1", "campaign 2", "settle")
 	s.Press("#")
-	for _, title := range []string{"n1 stale", "n2 ─"} {
+	for title, row := range map[string]string{"n1 term 2": "n1   4       4     4      ★ leader", "n2 term 3": "n2   5       5     5      ★ leader"} {
 		s.Click(title)
-		s.Shows(title[:len("n1")] + "'s progress")
+		s.Shows(row)
 	}
 }
 

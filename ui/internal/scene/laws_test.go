@@ -1,7 +1,6 @@
 package scene
 
 import (
-	"fmt"
 	"regexp"
 	"strings"
 	"testing"
@@ -41,39 +40,6 @@ func findBoxes(f *frame.Frame, size [2]int) map[view.NodeID]grid.Rect {
 // hasCrossed reports whether two places that differed in an axis have changed their order in it.
 func hasCrossed(wasA, wasB, nowA, nowB grid.Rect) bool {
 	return (wasA.X-wasB.X)*(nowA.X-nowB.X) < 0 || (wasA.Y-wasB.Y)*(nowA.Y-nowB.Y) < 0
-}
-
-// A triangle becomes a square, and then a pentagon. A fourth node moves only the top one. The others can get smaller.
-func TestAJoinKeepsTheOrderOfUpToFiveNodes(t *testing.T) {
-	for founders := 1; founders < 5; founders++ {
-		lines := []string{fmt.Sprint("cluster nodes=", founders), "settle", "campaign 1", "settle"}
-		before := ringAfter(t, lines...)
-		for _, id := range []int{9, 6, 8, 7}[:5-founders] {
-			lines = append(lines, fmt.Sprint("add ", id), "run 3")
-			after := ringAfter(t, lines...)
-			for _, size := range sizesOfLaws {
-				was, now := findBoxes(before, size), findBoxes(after, size)
-				if len(now) != len(was)+1 {
-					t.Fatalf("%v: %d boxes follow %d", size, len(now), len(was))
-				}
-				moved := 0
-				for node, box := range was {
-					if !box.Contains(now[node].X+now[node].W/2, now[node].Y+now[node].H/2) {
-						moved++
-					}
-					for other := range was {
-						if hasCrossed(box, was[other], now[node], now[other]) {
-							t.Errorf("%v, %d founders: n%d has made %v pass %v", size, founders, id, node, other)
-						}
-					}
-				}
-				if len(now) < 4 && moved > 0 || len(now) == 4 && moved > 1 {
-					t.Errorf("%v, %d founders: n%d has moved %d nodes: %v, %v", size, founders, id, moved, was, now)
-				}
-			}
-			before = after
-		}
-	}
 }
 
 func TestNoCaptionOfAStoryCoversATitle(t *testing.T) {

@@ -50,7 +50,7 @@ func (p ringPicture) logRows(id view.NodeID) (titles, own []rune) {
 
 var (
 	// ringCell matches an entry or a fold: its first edge, its first term and index, its last term and index, and its content.
-	ringCell = regexp.MustCompile(`([▐\[])(?:(?:(\d+)/(\d+))?(…))?(\d+)/(\d+) ?([^▌\]]*?) *[▌\]]`)
+	ringCell = regexp.MustCompile(`([▐\[])(?:(?:(\d+)/(\d+))?(…))?(?:(\d+)/(\d+) ?([^▌\]]*?))? *[▌\]]`)
 	// ringConflict is what follows the last cell of a log with a conflict.
 	ringConflict = regexp.MustCompile(`[▌\]░][ ·]*(?:✗|conflict(?: from (\d+))?)`)
 )
@@ -67,14 +67,33 @@ func (p ringPicture) hasTrueEntries(n *view.Node) bool {
 		return cells == nil
 	}
 	next := n.Log.First()
-	for _, cell := range cells {
+	for i, cell := range cells {
 		span := view.Span{First: next, Last: parseIndex(cell.groups[6])}
+		if isBare := cell.groups[6] == ""; isBare {
+			span.Last = endOfBareFold(n, cells[i:])
+			if span.Last < next || (cell.groups[1] == "▐") != (next <= n.Commit) || (cell.groups[1] == "▐") != (span.Last <= n.Commit) {
+				return false
+			}
+			next = span.Last + 1
+			continue
+		}
 		if !p.isTrueCell(n, span, cell.groups) || !p.isAligned(cell) {
 			return false
 		}
 		next = span.Last + 1
 	}
 	return next == max(n.Log.Last()+1, n.Log.First()) && p.hasTrueConflict(n, string(row))
+}
+
+// endOfBareFold returns the last index of the first cell, which is a fold without positions. The cell after it says where it ends.
+func endOfBareFold(n *view.Node, cells []rowMatch) uint64 {
+	switch {
+	case len(cells) == 1:
+		return n.Log.Last()
+	case cells[1].groups[6] == "":
+		return n.Commit
+	}
+	return parseIndex(cmp.Or(cells[1].groups[3], cells[1].groups[6])) - 1
 }
 
 // isAligned reports whether an entry with its content has the same column as those with its index in the other logs.

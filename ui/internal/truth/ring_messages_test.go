@@ -19,7 +19,7 @@ import (
 // This file reads the messages and the clients of the ring.
 
 var (
-	ringCount = regexp.MustCompile(` (\d+) more ──$`)
+	ringCount = regexp.MustCompile(` (\d+) more (?: # \w+ )?──$`)
 	ringWave  = regexp.MustCompile(`^.(` + ringNodes + `) → (` + ringNodes + `) +(\S.*?) ?(?:· (arrived|lost|dropped|in (\d+) ticks?)(?: in tick \d+)?)? *$`)
 )
 

@@ -199,7 +199,7 @@ func TestNotesWithoutRoomAreCounted(t *testing.T) {
 	all := []note{noteOf(paint.Text, "first"), noteOf(paint.Text, "second"), noteOf(paint.Text, "third")}
 	for size, want := range map[grid.Rect]string{{W: 21, H: 1}: "first second third", {W: 17, H: 1}: "first second +1", {W: 10, H: 2}: "first second +1"} {
 		g := grid.New(size.W, size.H)
-		notes{size, all}.draw(&frame.Frame{}, g.Canvas())
+		notes{splitRows(size), all}.draw(&frame.Frame{}, g.Canvas())
 		if got := strings.Join(strings.Fields(g.Render(grid.Plain())), " "); got != want {
 			t.Errorf("%v has %q, want %q", size, got, want)
 		}

@@ -22,6 +22,8 @@ type noteWriter struct {
 type gauge struct {
 	nodestate.Gauge
 	title string
+	// owner names the node if others collect answers too.
+	owner string
 }
 
 // findGauges returns a gauge for each leader and candidate that collects answers.
@@ -36,8 +38,11 @@ func (w noteWriter) findGauges() (all []gauge) {
 			if !isOfEntry || len(w.View().Leaders()) > 1 { // else the star says whose it is
 				title = w.Node(n.ID) + ": " + title
 			}
-			all = append(all, gauge{g, title})
+			all = append(all, gauge{g, title, w.Node(n.ID) + " "})
 		}
+	}
+	if len(all) == 1 {
+		all[0].owner = ""
 	}
 	return all
 }
@@ -67,7 +72,7 @@ func (w noteWriter) disagreementNotes() (notes []paint.Piece) {
 func (w noteWriter) formatQuorums(width int) []note {
 	var forms [4][]note // from long to short
 	for _, g := range w.findGauges() {
-		for i, text := range [...]string{g.title + " " + g.Forms[0], g.title + " " + g.Short, g.title + " " + g.Squares, g.Squares} {
+		for i, text := range [...]string{g.title + " " + g.Forms[0], g.title + " " + g.Short, g.title + " " + g.Squares, g.owner + g.Squares} {
 			meter := noteOf(g.Style, text)
 			if g.Halves != nil {
 				meter.item = frame.Item{Kind: frame.Entry, Number: g.Index}
