@@ -263,7 +263,7 @@ func TestWhyNamesAnOutdatedConfigurationAndAReusedID(t *testing.T) {
 func TestViewOneSaysWhoUsesWhichConfiguration(t *testing.T) {
 	t.Parallel()
 	for script, want := range map[string]string{
-		"isolate 1; change ~1; run 19 settled":                      "n1 (is )?still a voter for n1, not for n2 n3",
+		"isolate 1; change ~1; run 19 settled":                      `n1 (is )?still a voter for n1, not for n2 n3|n1: votes ■□ needs 1 more +\+2`,
 		"change +4 -1; until 4 in node(3).voters":                   "n4 is a voter for n3, not (yet )?for n1 n2",
 		"change +4 explicit; settle; isolate 1; leave-joint; run 2": "joint for n1, not for n2 n3 n4",
 	} {
@@ -285,7 +285,9 @@ func TestTheRingNamesTheNewestDifferenceWhole(t *testing.T) {
 	s := openLed(t, "nodes=5")
 	s.M.Viewer.SetRing(true)
 	s.Do("isolate 1", "change ~2", "settle", "add 6", "until 6 in node(3).voters")
-	hasInOrder(t, s.M.View(), "n2 still a v", "n6 is a voter for n2 n3 n5, not for n1")
+	hasInOrder(t, s.M.View(), " +3  commit", "n6: voter for n2 n3 n5, not for n1 n4")
+	s.Resize(170, 45)
+	hasInOrder(t, s.M.View(), "n6 is a voter for n2 n3 n5, not yet for n1 n4", "n2 is still a voter for n1, not for n2…n5")
 }
 
 func TestATickSaysThatTheLastNodeHasStopped(t *testing.T) {

@@ -101,16 +101,17 @@ func ringChecks() checks {
 }
 
 func disagreementChecks() checks {
+	isSplit := fact(func(s *statement) bool {
+		_, ok := s.splitBy(votersOf)
+		return ok
+	})
 	return checks{
 		"%v is a voter for %s, not yet for %s":     differs(votersOf, true),
 		"%v is still a voter for %s, not for %s":   differs(votersOf, false),
 		"%v still a voter for %s, not for %s":      differs(votersOf, false),
 		"%v is a learner for %s, not yet for %s":   differs(learnersOf, true),
 		"%v is still a learner for %s, not for %s": differs(learnersOf, false),
-		"%v is a voter for %s, not for %s": fact(func(s *statement) bool {
-			_, isSplit := s.splitBy(votersOf)
-			return isSplit
-		}),
+		"%v is a voter for %s, not for %s":         isSplit, "%v: voter for %s, not for %s": isSplit,
 		"joint for %s, not for %s": fact(func(s *statement) bool {
 			isJoint := func(id view.NodeID) bool { return s.v.Node(id).Up && len(s.v.Node(id).Config.Outgoing) > 0 }
 			return every(parseRingNodes(s.text(0)), isJoint) && !slices.ContainsFunc(parseRingNodes(s.text(1)), isJoint)

@@ -64,7 +64,10 @@ func (d Disagreement) Format(f *frame.Frame, list func([]view.NodeID) string, wi
 			return still
 		}
 	}
-	return f.F("%v is a voter for %s, not for %s", d.Member, with, without)
+	if text := f.F("%v is a voter for %s, not for %s", d.Member, with, without); grid.Width(text) <= width {
+		return text
+	}
+	return f.F("%v: voter for %s, not for %s", d.Member, with, without)
 }
 
 func (d Disagreement) formatWhole(f *frame.Frame, with, without string) string {
