@@ -8,6 +8,7 @@ import (
 	"raftviz/cluster/explain/notation"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/ringlayout"
 )
 
 // Texts is a cache for the texts of events and entries, because most frames show the same rows as
@@ -21,6 +22,8 @@ type textKey struct {
 	n      int
 	data   *byte
 	column int
+	// isPlain is the result of HasPlainNames, for a cell.
+	isPlain bool
 }
 
 // maxTexts is more than the number of events and entries on one screen.
@@ -44,8 +47,12 @@ func (f *Frame) EntryText(e *raftpb.Entry) string {
 
 // CellText returns the text of a step's cell in the table of Readies. It calls format only if the cache lacks the text.
 func (f *Frame) CellText(s *view.Step, column, width int, format func() string) string {
-	return f.Texts.get(textKey{step: s, n: width, column: column + 1}, format)
+	return f.Texts.get(textKey{step: s, n: width, column: column + 1, isPlain: f.HasPlainNames()}, format)
 }
+
+// HasPlainNames reports whether the messages of a Ready have plain words in place of raft's names. A lesson that shows a Ready has
+// introduced those names.
+func (f *Frame) HasPlainNames() bool { return f.Level == ringlayout.WithoutNumbers && f.Lesson == nil }
 
 // RunText returns the longest text for a run of empty entries that fits in room columns.
 func (f *Frame) RunText(run view.Span, room int) string {

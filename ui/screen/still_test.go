@@ -3,11 +3,13 @@ package screen
 import (
 	"fmt"
 	"math/rand/v2"
+	"regexp"
 	"strings"
 	"testing"
 
 	"raftviz/cluster/labtest"
 	"raftviz/ui/frame"
+	"raftviz/ui/grid"
 	"raftviz/ui/lessons/lessonstate"
 	"raftviz/ui/screen/screentest"
 	"raftviz/walkthrough"
@@ -143,6 +145,30 @@ func TestAStepMovesNothingOnAPageOfALesson(t *testing.T) {
 					}
 				}
 			})
+		}
+	}
+}
+
+func TestAMessageHasOneKindOfNameOnAScreen(t *testing.T) {
+	raftsName, plainName := regexp.MustCompile(`\bMsg[A-Z]`), regexp.MustCompile(`I lead|is final|✓ ok|✓ yes|vote for me|\b(App|AppResp|Resp|Hb)\b`)
+	for _, size := range stillSizes {
+		for _, moves := range []string{".", ")"} {
+			s := openStill(t, 0, size)
+			s.Press("1")
+			for round := range 24 {
+				if round%8 == 0 {
+					s.Do("put x 1 nowait")
+				}
+				s.Press(moves, "#")
+				g, other := s.M.draw(), plainName
+				if s.M.Frame().HasPlainNames() {
+					other = raftsName
+				}
+				g.Canvas().Sub(s.M.Layout().Status).Clear()
+				if picture := g.Render(grid.Plain()); other.MatchString(picture) {
+					t.Fatalf("%q is of the other level:\n%s", other.FindString(picture), picture)
+				}
+			}
 		}
 	}
 }

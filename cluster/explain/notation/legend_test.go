@@ -263,6 +263,24 @@ func TestLegendOfMessages(t *testing.T) {
 	}
 }
 
+func TestLegendOfMessagesInPlainWords(t *testing.T) {
+	w := english
+	w.Plain = func(m *view.Message) []string {
+		return map[raftpb.MessageType][]string{raftpb.MsgApp: {"save x=1", "save"}, raftpb.MsgHeartbeat: {"I lead"}}[m.Type]
+	}
+	messages := slices.Concat(toEach(heartbeat, 2, 3), toEach(put, 2, 3), toEach(put, 2))
+	checkForms(t, formsOf(t, func(width int) Text { return w.Messages(messages, nil, width) }), []string{
+		"save x=1 → n2 n3; I lead → n2 n3",
+		"save x=1 → n2 n3; …",
+		"save x=1; …",
+		"save; …",
+		"…",
+	})
+	if got := w.Messages(toEach(vote, 2), nil, 70).String(); got != "MsgVote → n2" {
+		t.Errorf("a message without plain words is %q", got)
+	}
+}
+
 func TestLegendOfOneMessage(t *testing.T) {
 	for name, tt := range map[string]struct {
 		message         view.Message

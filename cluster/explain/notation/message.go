@@ -96,11 +96,22 @@ func (w Writer) Carried(entries []raftpb.Entry, width int) Text {
 }
 
 // Name returns the name of a message.
-func (w Writer) Name(m *view.Message) string { return m.Type.String() }
+func (w Writer) Name(m *view.Message) string {
+	names := w.names(m)
+	return names[len(names)-1]
+}
 
-// NamedLabels returns the Labels of a message that have both its name and a payload.
+// NamedLabels returns the labels of a message that have its name, with its payload or its refusal. The last one is the shortest.
 func (w Writer) NamedLabels(m *view.Message) []string {
-	return slices.DeleteFunc(w.Labels(m, 1), func(label string) bool { return !strings.HasPrefix(label, w.Name(m)+" ") })
+	if names := w.names(m); names[0] != m.Type.String() {
+		return names
+	}
+	name := m.Type.String()
+	labels := slices.DeleteFunc(w.Labels(m, 1), func(label string) bool { return !strings.HasPrefix(label, name+" ") })
+	if m.Reject {
+		return labels
+	}
+	return append(labels, name)
 }
 
 // Labels returns raft's name with the payload, and then a part of that: "MsgApp x=1", "MsgApp". A name can be cut, but it

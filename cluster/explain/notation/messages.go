@@ -16,12 +16,15 @@ import (
 //
 // afterSave has the responses that wait for the append thread, with AsyncStorageWrites. They stand in brackets.
 func (w Writer) Messages(messages, afterSave []*view.Message, width int) Text {
+	if w.Plain != nil {
+		return w.plainMessages(slices.Concat(messages, afterSave), width)
+	}
 	return w.fitBatches(addMessages(addMessages(nil, messages, false), afterSave, true), width)
 }
 
 // MessageWithHint is Messages for one message. A rejected MsgApp has its hint if that fits: "MsgAppResp → n1 ✗ hint 1/2".
 func (w Writer) MessageWithHint(m *view.Message, width int) Text {
-	if m.Type == raftpb.MsgAppResp && m.Reject && !m.Partial {
+	if m.Type == raftpb.MsgAppResp && m.Reject && !m.Partial && w.Plain == nil {
 		head := m.Type.String() + " → " + w.Nodes([]view.NodeID{m.To}, false)
 		if text := (Text{{Text: head}, {Text: " ✗ " + w.writeHint(m), Refuses: true}}); w.measure(text) <= width {
 			return text
@@ -33,6 +36,9 @@ func (w Writer) MessageWithHint(m *view.Message, width int) Text {
 // WaitingMessagesOf returns the messages of a node's Ready that waits. Only their types, receivers and counts are known, and
 // the position of a snapshot, which the node's progress has.
 func (w Writer) WaitingMessagesOf(n *view.Node, counts view.MessageCounts, width int) Text {
+	if w.Plain != nil {
+		return w.plainMessages(standIns(counts), width)
+	}
 	batches := countedBatches(counts)
 	for i := range batches {
 		if b := &batches[i]; b.name == raftpb.MsgSnap && b.count == 1 {

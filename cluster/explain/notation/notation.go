@@ -21,7 +21,7 @@ import (
 	"raftviz/cluster/view"
 )
 
-// Writer writes in one language. All fields must be set.
+// Writer writes in one language. All fields but Plain must be set.
 type Writer struct {
 	// Say prints a value, as a brief say.Printer does.
 	Say func(value any) string
@@ -30,6 +30,9 @@ type Writer struct {
 	// Width returns the columns of a text. Clip cuts a text that has more, and ends it in "…".
 	Width func(text string) int
 	Clip  func(text string, width int) string
+	// Plain returns the words that replace raft's name of a message in Name and in lists, from long to short. It returns nil for
+	// a message that keeps its name.
+	Plain func(m *view.Message) []string
 }
 
 // ForPrinter returns the writer for lines of text.

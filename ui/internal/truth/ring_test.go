@@ -21,7 +21,7 @@ import (
 // This file judges the ring. It has few sentences, so the judge reads the whole picture: see ringPicture.faults.
 
 func init() {
-	speakers = append(speakers, &speaker{name: "ring", source: []string{"ui/internal/views/ringview/"}, steps: paneSteps, speak: speakRing, checks: ringChecks()})
+	speakers = append(speakers, &speaker{name: "ring", source: []string{"ui/internal/views/ringview/", "ui/internal/pane/plainwords/"}, steps: paneSteps, speak: speakRing, checks: ringChecks()})
 }
 
 // ringScreens are the five sizes of the law.

@@ -15,20 +15,30 @@ type Change struct {
 	Text *say.Text
 	// IsRoutine is set for what happens in most ticks, such as a timer that rises.
 	IsRoutine bool
+	// withoutName replaces a Text that has raft's name of a message, at the level with plain words. It is nil for other texts.
+	withoutName *say.Text
+}
+
+// Words returns the text for a screen that has raft's names of the messages, or plain words.
+func (c Change) Words(hasPlainNames bool) *say.Text {
+	if hasPlainNames && c.withoutName != nil {
+		return c.withoutName
+	}
+	return c.Text
 }
 
 // Changes returns what has happened to the node of a row, the most important first.
 func (s *Summary) Changes(r *Row) (all []Change) {
 	was, n := r.Was, r.Now
 	if n.Down() && r.Roles != nil {
-		return []Change{{r.roles(), false}}
+		return []Change{{Text: r.roles()}}
 	}
 	if !hasTimers(n) {
 		return nil
 	}
 	add := func(text *say.Text, isRoutine bool) {
 		if text != nil {
-			all = append(all, Change{text, isRoutine})
+			all = append(all, Change{Text: text, IsRoutine: isRoutine})
 		}
 	}
 	add(r.roles(), false)
@@ -105,21 +115,21 @@ func (s *Summary) Timers(r *Row) []Change {
 func (s *Summary) withTimers(r *Row, all []Change) []Change {
 	add := func(text *say.Text) {
 		if text != nil {
-			all = append(all, Change{text, true})
+			all = append(all, Change{Text: text, IsRoutine: true})
 		}
 	}
 	if r.hasEndedStall() {
-		all = append(all, Change{say.New("stall ended"), false})
+		all = append(all, Change{Text: say.New("stall ended")})
 	}
 	if left := r.Now.DiskWaitTicks(); left > 0 && r.Now.StalledTicks == 0 {
-		all = append(all, Change{say.New("fsync: %d left", left), false})
+		all = append(all, Change{Text: say.New("fsync: %d left", left)})
 	}
 	if r.Now.ClockSkew != 0 {
 		add(say.New("clock %d%%", r.Now.ClockPercent()))
 	}
 	switch n := r.Now; {
 	case n.StalledTicks > 0:
-		all = append(all, Change{say.New("stalled"), false})
+		all = append(all, Change{Text: say.New("stalled")})
 	case n.FsyncLeft > 0: // its timers stand still
 	case leads(n) && r.Roles == nil:
 		add(s.heartbeatTimer(r))
@@ -131,7 +141,7 @@ func (s *Summary) withTimers(r *Row, all []Change) []Change {
 		if n.Role != view.Follower && r.Roles == nil { // the chart marks only the beginning of a campaign
 			add(say.New("still %v", n.Role))
 		}
-		add(r.electionTimer(len(all) == 0))
+		all = append(all, Change{Text: r.electionTimer(len(all) == 0), IsRoutine: true, withoutName: r.electionTimer(false)})
 		if m := r.ignoredHeartbeat(); m != nil {
 			add(say.New("ignored a heartbeat of term %d", m.Term))
 		}

@@ -56,10 +56,11 @@ func Quorum(f *frame.Frame, n *view.Node, agrees func(view.NodeID) bool, index u
 // PaintWaiting colours a field of the Ready that waits on a node in the shown step. write returns its text for that width.
 func PaintWaiting(f *frame.Frame, id view.NodeID, part view.ReadyPart, width int, write func() notation.Text) []paint.Piece {
 	type key struct {
-		step  *view.Step
-		node  view.NodeID
-		part  view.ReadyPart
-		width int
+		step    *view.Step
+		node    view.NodeID
+		part    view.ReadyPart
+		width   int
+		isPlain bool
 	}
-	return memo.Get(f.Memo, key{f.Step(f.At), id, part, width}, func() []paint.Piece { return slices.Clip(Paint(write())) })
+	return memo.Get(f.Memo, key{f.Step(f.At), id, part, width, f.HasPlainNames()}, func() []paint.Piece { return slices.Clip(Paint(write())) })
 }

@@ -52,7 +52,10 @@ type readyKey struct {
 
 // causeWithValues is cause for a message and its values. An arrow replaces the word "cause" before a value goes.
 func (v titleMaker) causeWithValues(m *view.Message, isOnly bool, room int) []paint.Piece {
-	name := v.F("%v from %v", m.Type, m.From)
+	name, details := v.F("%v from %v", m.Type, m.From), v.listValues(m)
+	if v.HasPlainNames() { // its words have the values
+		name, details = v.F("%v from %v", v.Notation.NamedLabels(m)[0], m.From), nil
+	}
 	forms := [...]string{v.F("cause: %s", name), "← " + name}
 	if !isOnly {
 		forms = [...]string{v.F("last cause: %s", name), "← … " + name}
@@ -64,7 +67,7 @@ func (v titleMaker) causeWithValues(m *view.Message, isOnly bool, room int) []pa
 	if m.Reject {
 		style = paint.Bad
 	}
-	for _, values := range v.listValues(m) {
+	for _, values := range details {
 		for _, form := range forms {
 			if grid.Width(form+separator+values) <= room {
 				return []paint.Piece{paint.Label(form), paint.In(style, separator+values)}
@@ -79,7 +82,7 @@ func (v titleMaker) causeWithValues(m *view.Message, isOnly bool, room int) []pa
 
 // causeMessage returns the message whose values the title has, nil for none. isOnly is set if no other call has added to the Ready.
 func (v titleMaker) causeMessage() (m *view.Message, isOnly bool) {
-	if v.Level != ringlayout.WithNumbers {
+	if v.Level != ringlayout.WithNumbers && !v.HasPlainNames() {
 		return nil, false
 	}
 	type key readyKey

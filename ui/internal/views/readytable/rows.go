@@ -12,7 +12,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/pane/notate"
+	"raftviz/ui/internal/pane/plainwords"
 	"raftviz/ui/paint"
 	"raftviz/ui/screen/keyaction"
 )
@@ -31,7 +31,7 @@ type writer struct {
 
 // newWriter returns the writer for a pane of that width. A recording has neither ticks nor the calls into raft.
 func newWriter(f *frame.Frame, width int, narrow widths) writer {
-	w := writer{Frame: f, notation: notate.Of(f), columns: placeColumns(width, f.NodeWidth(), narrow)}
+	w := writer{Frame: f, notation: plainwords.NotationAt(f, f.View()), columns: placeColumns(width, f.NodeWidth(), narrow)}
 	w.clockTitle, w.clockOf = f.T("tick"), func(step int) int { return f.Step(step).Tick }
 	if f.Recorded() {
 		w.clockTitle, w.clockOf = f.T("step"), func(step int) int { return step }
@@ -134,7 +134,7 @@ func (w *writer) readyRow(r readylist.Row) row {
 // formatPart returns a field of a Ready, "" if it is empty. A part of a number would be false, so a cut sign replaces a text that
 // does not fit.
 func (w *writer) formatPart(r readylist.Row, part view.ReadyPart, width int) string {
-	return grid.Fit(width, r.Cell(w.notation, w.Step, part, width).String(), "…")
+	return grid.Fit(width, r.Cell(w.notationAt(r.Step), w.Step, part, width).String(), "…")
 }
 
 // formatGot returns the last call into raft that has added to a Ready. It begins with a cut sign if earlier ones can have too.
@@ -147,7 +147,7 @@ func (w *writer) formatGot(r readylist.Row, width int) string {
 		}
 		switch {
 		case call.Message != nil:
-			return earlier + w.formatReceived(call.Message, width-grid.Width(earlier))
+			return earlier + w.formatReceived(call.Message, call.Step-1, width-grid.Width(earlier))
 		case call.Function == "Tick":
 			return earlier + w.T("tick")
 		case call.Function == "Step", call.Function == "":
@@ -157,15 +157,17 @@ func (w *writer) formatGot(r readylist.Row, width int) string {
 	})
 }
 
-// formatReceived returns a message with its sender. A narrow column keeps the name, and the sign of a refusal.
-func (w *writer) formatReceived(m *view.Message, width int) string {
-	name := w.notation.Name(m)
-	if m.Reject {
-		name += " ✗"
-	}
-	labels := append(w.notation.NamedLabels(m), name)
+// notationAt returns the notation for the messages that exist after a step.
+func (w *writer) notationAt(step int) notation.Writer {
+	return plainwords.NotationAt(w.Frame, &w.Step(step).View)
+}
+
+// formatReceived returns a message that exists after a step, with its sender. A narrow column keeps the name, and the sign of a
+// refusal.
+func (w *writer) formatReceived(m *view.Message, step, width int) string {
+	labels := w.notationAt(step).NamedLabels(m)
 	forms := say.Each(labels, func(label string) string { return label + " ← " + w.Node(m.From) })
-	return grid.Fit(width, append(forms, name)...)
+	return grid.Fit(width, append(forms, labels...)...)
 }
 
 // markedCells returns the cells at which a lesson can point: the fields of the shown Ready, and the entries of any Ready.

@@ -154,8 +154,8 @@ func (w *writer) nodeRow(r *ticksummary.Row) row {
 		line.text = paint.CellOf(paint.Accent, w.T("a Ready waits"))
 	}
 	if !w.hasReady(r.Now.ID) {
-		for _, text := range w.Tick.Timers(r) {
-			line.text = joinRemarks(line.text, paint.CellOf(paint.Dim, w.Say(text.Text)))
+		for _, change := range w.Tick.Timers(r) {
+			line.text = joinRemarks(line.text, paint.CellOf(paint.Dim, w.Say(change.Words(w.HasPlainNames()))))
 		}
 	}
 	return line
@@ -168,7 +168,7 @@ func (w *writer) formatUnanswered(got []*view.Message, width int) string {
 	}
 	switch name := w.notation.Name(got[0]); {
 	case len(got) == 1:
-		return w.formatReceived(got[0], width)
+		return w.formatReceived(got[0], w.At, width)
 	case slices.ContainsFunc(got, differs):
 		return w.F("%d messages", len(got))
 	default:

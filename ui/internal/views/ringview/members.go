@@ -8,6 +8,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/nodestate"
+	"raftviz/ui/internal/pane/plainwords"
 	"raftviz/ui/paint"
 )
 
@@ -54,7 +55,7 @@ func (w noteWriter) nameEntryOfGauge(n *view.Node, g nodestate.Gauge) string {
 	if g.Subject == "" || e == nil || w.leavesDetailsToText {
 		return g.Subject
 	}
-	return cmp.Or(w.notation.Content(e, shortWriteWidth).String(), g.Subject)
+	return cmp.Or(w.notation.Content(e, plainwords.ShortWriteWidth).String(), g.Subject)
 }
 
 // disagreementNotes says for whom a change has taken effect, while only some nodes have applied it.

@@ -210,7 +210,7 @@ func (b box) drawChanges(c grid.Canvas, r *ticksummary.Row, changes []ticksummar
 	}
 	x, y := 0, 0
 	for _, change := range changes {
-		text, style := b.Say(change.Text), paint.AccentStrong
+		text, style := b.Say(change.Words(b.HasPlainNames())), paint.AccentStrong
 		if change.IsRoutine {
 			style = paint.Text
 		}

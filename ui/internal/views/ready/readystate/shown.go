@@ -10,7 +10,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/pane/notate"
+	"raftviz/ui/internal/pane/plainwords"
 )
 
 // Shown has the Ready that is shown: the one that the selected node processes now, or the last
@@ -30,7 +30,7 @@ type Shown struct {
 
 // Of returns the Ready that a frame shows.
 func Of(f *frame.Frame) *Shown {
-	v := &Shown{Frame: f, Value: f.ShownReady(), Owner: f.ReadyOwner(), Notation: notate.Of(f)}
+	v := &Shown{Frame: f, Value: f.ShownReady(), Owner: f.ReadyOwner(), Notation: plainwords.NotationAt(f, &f.Step(f.ReadyAt()).View)}
 	if v.ShowsWaiting() || v.WouldMislead() {
 		v.Value = nil
 	}
