@@ -233,8 +233,8 @@ func TestACrashLeavesWhatWasAppliedInTheLog(t *testing.T) {
 func TestHiddenKeysAndOperationsHaveAMark(t *testing.T) {
 	for keys, pattern := range map[string]string{
 		"abc":        "(?s)Stores ─.*Operations ─",
-		"abcdefghij": "(?s)Stores ↑ \\d+ more ─.*Operations ↑ \\d+ more ─",
-		"jihgfedcba": "Stores ↓ \\d+ more ─",
+		"abcdefghij": "(?s)Stores ↑ 4 more ─.*Operations ↑ 3 more ─",
+		"jihgfedcba": "Stores ↓ 4 more ─",
 	} {
 		var lines []string
 		for _, key := range keys {

@@ -144,7 +144,6 @@ func diskFileChecks() checks {
 			})
 		}),
 		"as of step %d": fact(func(s *statement) bool { return s.int(0) == s.at }),
-		"step %d  ":     fact(func(s *statement) bool { return s.int(0) == s.at }),
 		"files of %v":   fact(func(s *statement) bool { return s.nodeID(0) == s.id }),
 	}.and(
 		wording("%s of %s", "bytes", "content", "record", "state", "other nodes", "term", "vote", "commit", "log up to", "recovery", "snapshot", "entries", "lost", "snapshot %v: ",

@@ -8,17 +8,22 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/scene"
 )
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "header", source: []string{"ui/internal/scene/header.go", "ui/internal/scene/trouble.go", "ui/internal/scene/small.go"}, steps: 3, speak: drawHeaders,
+		name: "header", steps: 3, speak: drawHeaders,
+		source: []string{
+			"ui/internal/scene/header.go", "ui/internal/scene/trouble.go", "ui/internal/scene/small.go", "ui/internal/scene/clock.go",
+			"ui/internal/scene/stateline.go",
+		},
 		checks: headerFactChecks().and(wording("! new puts may not commit"), headerSafetyChecks(), headerTroubleChecks()),
 	})
 }
 
 // drawHeaders draws a screen whose header has room for everything, a small one, and one with the boxes. The header prints a
-// label and its value apart, so the checks read the value in the row, which is the topic.
+// label and its value apart, so the checks read the value in the topic. It has the first row, the foot and the alert.
 func drawHeaders(m *moment) {
 	for _, screen := range []struct {
 		page frame.Page
@@ -28,7 +33,17 @@ func drawHeaders(m *moment) {
 		f.Step, f.Summary, f.Newest = m.lab.Step, m.past, m.lab.Len()-1
 		row := new(string)
 		m.listen(topic{asked: fmt.Sprintf("the header at %dx%d", screen.w, screen.h), more: row}, func() {
-			*row, _, _ = strings.Cut(drawInto(f, screen.w, screen.h).Render(grid.Plain()), "\n")
+			g, l := drawInto(f, screen.w, screen.h), scene.Layout(f, screen.w, screen.h)
+			parts := []grid.Rect{{W: screen.w, H: 1}, l.Alert}
+			if l.HasFrames && screen.page != frame.ClusterPage {
+				parts = slices.Insert(parts, 1, l.Foot)
+			}
+			for _, part := range parts {
+				for sign := range g.Canvas().Sub(part).Cells {
+					*row += string(sign)
+				}
+				*row += " "
+			}
 		})
 	}
 }
@@ -105,7 +120,7 @@ func headerFactChecks() checks {
 			return s.text(0) == strings.Join(terms, ", ") && len(slices.Compact(slices.Sorted(slices.Values(terms)))) == len(terms)
 		}),
 	}.and(
-		wording("%s: %s", ", ", "all panes", "panes", "ring", "▮▮ paused ", "▮▮ paused", "▶ playing ", "▶ running",
+		wording("%s: %s", ", ", "all panes", "ticks: ", "ring", "▮▮ paused ", "▮▮ paused", "▶ playing ", "▶ running",
 			"raftviz needs a window of at least %d×%d characters."),
 		elsewhere("time unknown", "leader unknown", "? leader unknown", "no violation", " since tick %d", " since %s"),
 	)

@@ -19,7 +19,7 @@ func init() {
 		checks: eventListChecks().and(wording("events", "step", "tick", "'s ", ", ", "%s and %s go to a match", "(key %s unfolds) ")),
 	}, &speaker{
 		name: "pane of the timeline", source: []string{"ui/internal/views/timeline/"}, steps: paneSteps, speak: speakOfTimeline,
-		checks: timelineChecks().and(wording("%d more"), elsewhere("step ", " of %d")),
+		checks: timelineChecks().and(wording("%d more")),
 	})
 }
 

@@ -19,7 +19,8 @@ func init() {
 	speakers = append(speakers, &speaker{
 		name: "pane of the stores", source: []string{"ui/internal/views/store/"}, steps: paneSteps, speak: speakOfStores,
 		checks: storePaneChecks().and(operationRowChecks(), operationReasonChecks(), verdictChecks(), disputeChecks(), onlyOfPrograms(comparedProgramChecks()),
-			wording("stores", "key", "applied", "operations", "request", "on", "step", "outcome", "took", " more", ", ", ": ", "; "),
+			wording("stores", "key", "applied", "operations", "request", "on", "step", "outcome", "took", "more", ", ", ": ", "; "),
+			wording("%d more"), // TestHiddenKeysAndOperationsHaveAMark checks the number
 			elsewhere("linearizability: not checked, because other processes have clients too", "not checked"),
 			elsewhere("✗ error", "linearizability is not checked: %s")), // see programChecks
 	})

@@ -94,7 +94,7 @@ func (w wires) drawBare(c grid.Canvas) bool {
 	w.drawCuts(c, lanes)
 	w.drawLanes(c, lanes)
 	if hidden > 0 {
-		c.Right(c.W()-1, c.H()-1, paint.Dim, " "+w.F("%d more", hidden))
+		c.Right(c.W()-1, c.H()-1, paint.Dim, " "+w.F("%d more in flight", hidden))
 	}
 	return true
 }

@@ -63,14 +63,14 @@ async function keys() {
   const page = await open();
   await shows(page, /\d+ lessons/);
   for (const steps of [1000, 10_000]) {
-    await run(page, `until step == ${steps}`, new RegExp(`step ${steps} +tick`));
+    await run(page, `until step == ${steps}`, new RegExp(`tick *\\d+ +step *${steps}\\b`));
     const times = [];
     for (let i = 1; i <= 300; i++) {
       await page.evaluate((step) => {
         globalThis.drawn = new Promise((resolve) => addEventListener("keydown", ({ timeStamp }) => {
           const rows = document.querySelector(".xterm-rows");
           new MutationObserver((_, observer) => {
-            if (!rows.textContent.includes(`step ${step}  `)) return;
+            if (!new RegExp(`step *${step}(?!\\d)`).test(rows.firstChild.textContent)) return;
             observer.disconnect();
             setTimeout(() => resolve(performance.now() - timeStamp)); // after the paint
           }).observe(rows, { childList: true, subtree: true });

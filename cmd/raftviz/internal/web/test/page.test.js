@@ -33,7 +33,7 @@ test("the one file elects, puts, saves and starts again without a network", asyn
 
 test("the commands of the debugger work, with a link for raft's source", async () => {
   const page = await open(sessionLink("cluster seed=1\nsettle\ncampaign 1\nuntil step == 61\n"));
-  await shows(page, /step 61 +tick/);
+  await shows(page, /tick \d+ +step 61\b/);
   await run(page, "print node(1).commit * 1111", /4444/);
   await run(page, "why ready", /probe→replicate/);
   await run(page, "why message 10", /it began in step 16/);
@@ -153,16 +153,16 @@ test("a button closes a menu, and leaves the cluster behind it as it is", async 
   await press(page, "step");
   await shows(page, /^(?![^]*╭── the course ─)[^]*Explore a cluster/);
   await press(page, "step");
-  await shows(page, /step 0 +tick/);
+  await shows(page, /tick \d+ +step 0\b/);
   await press(page, "step");
-  await shows(page, /step 1 +tick/);
+  await shows(page, /tick \d+ +step 1\b/);
 });
 
 test("esc stops a long command and a search, and a link waits for that", async () => {
   const page = await atHome();
   await run(page, "run 100000", /running… step [\d,]{4}/);
   await page.keyboard.press("Escape");
-  const [, tick] = (await shows(page, /tick \d+ .* paused/)).match(/tick (\d+)/);
+  const [, tick] = (await shows(page, /tick \d+ [^]* paused/)).match(/tick (\d+)/);
   assert.ok(Number(tick) < 100_000);
   await run(page, "explore", /searching: /);
   await press(page, "esc");
@@ -173,7 +173,7 @@ test("esc stops a long command and a search, and a link waits for that", async (
     location.href = link;
   }), sessionLink("step 7"));
   await page.keyboard.press("Escape");
-  await shows(page, /step 7 +tick/);
+  await shows(page, /tick \d+ +step 7\b/);
 });
 
 /** slowDownFrames makes each frame take longer than the program waits between two frames. */
@@ -229,7 +229,7 @@ test("the search of the lesson loop finds the run of the native program", async 
 test("the keys for ticks elect a leader, and go back", async () => {
   const page = await atHome(address);
   await page.keyboard.press("Escape");
-  await shows(page, /step 0 +tick/);
+  await shows(page, /tick \d+ +step 0\b/);
   await page.keyboard.type(".".repeat(15));
   await shows(page, /n3 has won the election[^]*Timers · tick 15/);
   await page.keyboard.press(",");
@@ -240,9 +240,9 @@ test("taps, swipes, buttons, pasting, the size and the theme reach the program",
   const page = await atHome(address, { hasTouch: true });
   const item = await page.getByText("Step by hand").boundingBox();
   await page.touchscreen.tap(item.x + item.width / 2, item.y + 5);
-  await shows(page, /step 0 +tick/);
+  await shows(page, /tick \d+ +step 0\b/);
   await press(page, "step");
-  await shows(page, /step 1 +tick/);
+  await shows(page, /tick \d+ +step 1\b/);
   await press(page, "back");
   await shows(page, /step 0 of 1/);
   await press(page, "alt");

@@ -186,13 +186,13 @@ test("the figure of the manual starts when it is seen, plays again, shares and s
   assert.ok(await figure.locator("#loading").isVisible());
   await notes.locator("iframe").scrollIntoViewIfNeeded();
   const stepOf = (screen) => Number(screen.match(/step (\d+)/)[1]);
-  const first = stepOf(await shows(figure, /step \d+.*▶/));
+  const first = stepOf(await shows(figure, /step \d+[^]*(▶ playing|▶ +tick)/));
   await press(figure, "play / pause");
   await notes.keyboard.type(":settle");
   await notes.keyboard.press("Enter");
   const last = stepOf(await shows(figure, /x=1 is committed, and all nodes/));
   await press(figure, "replay");
-  const again = stepOf(await shows(figure, /step \d+.*▶/));
+  const again = stepOf(await shows(figure, /step \d+[^]*(▶ playing|▶ +tick)/));
   assert.ok(first < last && again < last, `steps ${first}, ${last} and ${again}`);
   await press(figure, "more");
   await press(figure, "share");
@@ -239,7 +239,7 @@ test("a teacher drops their lessons, and links one", async (t) => {
   fs.writeFileSync(`${folder}/s.raft.txt`, "step 7");
   const page = await atHome();
   await drop(page, [`${folder}/s.raft.txt`]);
-  await shows(page, /step 7 +tick/);
+  await shows(page, /tick \d+ +step 7\b/);
   await drop(page, [folder]);
   const [heading] = (await shows(page, /── 1 of \d+: \w+/)).match(/── 1 of \d+: \w+/);
   await press(page, "share");

@@ -20,13 +20,13 @@ test("a saved file opens whatever its name is", async (t) => {
   t.after(() => fs.rmSync(folder, { recursive: true }));
   const page = await inLab();
   for (const [i, name] of ["mylab", "mylab.md"].entries()) {
-    await run(page, "step", new RegExp(`step ${8 + i} +tick`));
+    await run(page, "step", new RegExp(`tick *\\d+ +step *${8 + i}\\b`));
     const [file] = await Promise.all([page.waitForEvent("download"), run(page, `save ${name}`, new RegExp(`${8 + i} steps of`))]);
     await file.saveAs(`${folder}/${name}`);
   }
   for (const [i, name] of ["mylab", "mylab.md"].entries()) {
     await drop(page, [`${folder}/${name}`]);
-    await shows(page, new RegExp(`step ${8 + i} +tick`));
+    await shows(page, new RegExp(`tick *\\d+ +step *${8 + i}\\b`));
   }
 });
 
@@ -144,7 +144,7 @@ test("commands in a lesson survive the button for the language, and a reload ask
 test("ctrl-c asks before it ends an unsaved lab", async () => {
   const page = await atHome();
   await page.keyboard.press("Escape");
-  await run(page, "step 7", /step 7 +tick/);
+  await run(page, "step 7", /tick \d+ +step 7\b/);
   await press(page, "ctrl");
   await page.keyboard.press("c");
   await shows(page, /quit without saving\?/);
