@@ -308,7 +308,7 @@ var factReaders = map[string]func(r *viewReader){
 	},
 	"hint in the list": func(r *viewReader) {
 		m := r.lastDelivery()
-		r.want(r.all(), `%v → %v +MsgAppResp ✗.* hint %d/%d`, m.From, m.To, m.LogTerm, m.RejectHint)
+		r.want(r.all(), `%v [→▷] %v +MsgAppResp ✗.* hint %d/%d`, m.From, m.To, m.LogTerm, m.RejectHint)
 	},
 	"quorum": func(r *viewReader) {
 		r.want(r.all(), `(n\d: votes|x=1) ■□{%[1]d} needs %[1]d`, len(r.View().Nodes)/2)

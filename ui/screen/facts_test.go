@@ -124,7 +124,7 @@ var factTable = []struct {
 	{"refusal", 3, "newest entry with its content", both, "80x24"},
 	{"refusal", 3, "cause with the refused index and the hint", numbers, "80x24"},
 	{"refusal", 5, "cause with the refused index and the hint", numbers, "80x24"},
-	{"refusal", 3, "hint in the list", numbers, "120x35"},
+	{"refusal", 3, "hint in the list", numbers, "80x24"},
 	{"refusal", 3, "changed next", numbers, "80x24"},
 	{"refusal", 5, "changed next", numbers, "80x24"},
 	{"refusal", 3, "stores", both, "80x24"},

@@ -311,7 +311,7 @@ func (p ringPicture) countFaults(more, unlisted int) []string {
 
 func (p ringPicture) countEndedRows() (count int) {
 	for y := range p.plan.List.H {
-		if row := ringWave.FindStringSubmatch(p.row(p.plan.List, y)); row != nil && row[4] != "" && row[5] == "" {
+		if row := p.readWave(y); row != nil && row[4] != "" && row[5] == "" {
 			count += len(parseRingNodes(row[1])) * len(parseRingNodes(row[2]))
 		}
 	}

@@ -28,7 +28,7 @@ var (
 func (p ringPicture) listFaults() (all []string) {
 	unlisted := slices.Clone(p.v.Messages)
 	for y := range p.plan.List.H {
-		row := ringWave.FindStringSubmatch(p.row(p.plan.List, y))
+		row := p.readWave(y)
 		if row == nil {
 			continue
 		}
@@ -45,6 +45,15 @@ func (p ringPicture) listFaults() (all []string) {
 		more = int(parseIndex(title[1]))
 	}
 	return append(all, p.countFaults(more, len(unlisted))...)
+}
+
+// readWave returns the groups of ringWave for a row of the list. A hollow head stands for the word "arrived".
+func (p ringPicture) readWave(y int) []string {
+	row := p.row(p.plan.List, y)
+	if strings.Contains(row, " ▷ ") {
+		row = strings.TrimRight(strings.Replace(row, "▷", "→", 1), " ") + " · arrived"
+	}
+	return ringWave.FindStringSubmatch(row)
 }
 
 // isNamedBy reports whether a text has the whole name of a message, or the plain words for it, and else only what it carries.

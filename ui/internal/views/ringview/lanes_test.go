@@ -197,9 +197,9 @@ func TestAClickOnAnyCellOfARowSelectsItsMessage(t *testing.T) {
 
 func TestNotesWithoutRoomAreCounted(t *testing.T) {
 	all := []note{noteOf(paint.Text, "first"), noteOf(paint.Text, "second"), noteOf(paint.Text, "third")}
-	for size, want := range map[grid.Rect]string{{W: 21, H: 1}: "first second third", {W: 17, H: 1}: "first second +1", {W: 10, H: 2}: "first second +1"} {
+	for size, want := range map[grid.Rect]string{{W: 21, H: 1}: "first second third", {W: 17, H: 1}: "first second +1", {W: 7, H: 1}: "fi… +2"} {
 		g := grid.New(size.W, size.H)
-		notes{splitRows(size), all}.draw(&frame.Frame{}, g.Canvas())
+		fillRow(size, all, 1).draw(&frame.Frame{}, g.Canvas())
 		if got := strings.Join(strings.Fields(g.Render(grid.Plain())), " "); got != want {
 			t.Errorf("%v has %q, want %q", size, got, want)
 		}
