@@ -106,7 +106,7 @@ type boxPlan struct {
 func (p boxPlan) place(width, height int) [][]slot {
 	spare, isWide := height-parts, width >= minOutcomeWidth
 	switch {
-	case spare >= parts && !isWide:
+	case spare >= parts && width < minTargetWidth:
 		return ownRows(stackedRows(width), slices.Concat(fiveParts, p.firstOthers(height/2-parts)))
 	case spare < min(len(p.named), 1) && isWide:
 		return p.pairs(width, height)

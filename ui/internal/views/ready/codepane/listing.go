@@ -42,6 +42,8 @@ type listing struct {
 	// top is the first visible row of a long listing. keepsTop is set if the foot has a present line that stands above it.
 	top      int
 	keepsTop bool
+	// end is the index of the first row that a new page need not show, 0 for none.
+	end int
 	// shift is the number of columns of indentation that no row gets.
 	shift int
 	// A lesson points at markedRows rows from firstMarked on.
@@ -94,6 +96,9 @@ func (l *listing) firstRow(height int) int {
 	}
 	for present >= top+max(height-margin, 1) && top+height < len(l.rows) {
 		top += page
+	}
+	if present < l.end && top > l.top {
+		top = min(top, max(l.end-height, l.top))
 	}
 	if l.markedRows > 0 {
 		top = min(max(top, l.firstMarked+l.markedRows-height), l.firstMarked)

@@ -120,9 +120,18 @@ func (p *steppedCode) listing(l listing) listing {
 	}
 	if first == p.Program.Loop {
 		l.top = max(l.find(func(r codeRow) bool { return r.number == p.Program.Waits }), 0)
+		l.end = endOfCase(l.rows, l.top)
 		l.footRows, l.values = min(l.height/rowsPerFootRow, maxValueRows), p.lastValues()
 	}
 	return l
+}
+
+// endOfCase returns the index of the first line that follows the body of the statement in row i, 0 for none.
+func endOfCase(rows []codeRow, i int) int {
+	isOutside := func(r codeRow) bool {
+		return r.number > rows[i].number && strings.TrimSpace(r.text) != "" && indentation(r.text) <= indentation(rows[i].text)
+	}
+	return max(slices.IndexFunc(rows, isOutside), 0)
 }
 
 // The foot of a program's loop gets one of rowsPerFootRow rows, and at most maxValueRows.

@@ -14,9 +14,12 @@ import (
 	"raftviz/ui/paint"
 )
 
+// lowestPane is the height up to which a pane has no title, and only the marked line of a program.
+const lowestPane = 2
+
 // DrawRecorded draws what another program has done with its Ready. In a low pane, a stepped program has its marked line instead.
 func DrawRecorded(f *frame.Frame, c grid.Canvas) {
-	if f.Program != nil && c.H() <= 2 {
+	if f.Program != nil && c.H() <= lowestPane {
 		codeView{readystate.Of(f)}.steppedCode().drawPresentLine(c)
 		return
 	}

@@ -38,6 +38,10 @@ func DrawSource(f *frame.Frame, c grid.Canvas) {
 		c = walkpane.DrawAround(f, c)
 	}
 	v := codeView{readystate.Of(f)}
+	if f.Program != nil && f.Walk == nil && c.H() <= lowestPane {
+		v.steppedCode().drawPresentLine(c)
+		return
+	}
 	x, margin := markColumn, 0
 	if v.hasNumbers(c.W()) {
 		x += numberWidth + 1

@@ -37,8 +37,12 @@ func (l *listing) addWrapped(r codeRow, values []paint.Piece) {
 		room = moreRoom
 	}
 	last := len(rows) - 1
-	if hasRoomForCut := paint.Width(rows[last])+len(valueGap) < room; values != nil && hasRoomForCut {
+	switch free := room - paint.Width(rows[last]) - len(valueGap); {
+	case values == nil || free < 1:
+	case free >= min(paint.Width(values), minCutValues):
 		rows[last] = slices.Concat(rows[last], paint.CellOf(paint.Text, valueGap), values)
+	default:
+		rows[last] = slices.Concat(rows[last], paint.CellOf(paint.Dim, " …"))
 	}
 	r.remark = ""
 	for _, pieces := range rows {
@@ -57,6 +61,9 @@ func withRemark(remark string, values []paint.Piece) []paint.Piece {
 	}
 	return slices.Concat(paint.CellOf(paint.Dim, remark+valueGap), values)
 }
+
+// minCutValues is the least room in which the beginning of some values says something.
+const minCutValues = 20
 
 // valueGap stands between a line and its values.
 const valueGap = "  "
