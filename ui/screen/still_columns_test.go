@@ -77,6 +77,6 @@ func checkHeads(s *screen, seed uint64, patterns []string) {
 		}
 	}
 	if len(first) == 0 {
-		s.failf("the screen has none of %q", patterns)
+		s.T.Fatalf("the screen has none of %q:\n%s", patterns, s.M.View())
 	}
 }
