@@ -150,7 +150,7 @@ func TestAPresenterCanTakeBackOneClickTooMany(t *testing.T) {
 func TestTheVotersOfEitherOfTwoLeadersAreMembers(t *testing.T) {
 	s := present(t, 80, 24, walkthrough.OwnLesson("en", "members"))
 	s.goTo(lessonstate.Position{Step: 8, Ran: true})
-	s.Shows("n2 ★", "n3 ★", "partition n1 n2 | n3", "║", "on n2: voters n1 n2 n3, quorum 2 of 3", "quorum 3 of 5")
+	s.Shows("n2 ★", "n3 ★", "n1 n2 | n3 n4 n5", "║", "on n2: voters n1 n2 n3, quorum 2 of 3", "quorum 3 of 5")
 	s.Lacks("no member")
 }
 

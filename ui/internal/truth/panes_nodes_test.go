@@ -102,7 +102,7 @@ func boxStateChecks() checks {
 	return checks{
 		"pinned":                    fact(inBox(func(s *statement, n *view.Node) bool { return s.pane().f.Pinned && s.pane().f.Selected == n.ID })),
 		"stalled for %d more ticks": stalled, "stalled: %d": stalled,
-		"was in memory": storeIsGone, "lost": storeIsGone,
+		"was in memory": storeIsGone, "down": storeIsGone,
 		"removed from the cluster": fact(inBox(func(s *statement, n *view.Node) bool { return s.hasAppliedRemoval(n.ID) })),
 		"down; %s restarts it":     restartsByKey,
 		"down; select it, then %s": restartsByKey,

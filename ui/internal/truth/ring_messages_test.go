@@ -238,7 +238,7 @@ func (p ringPicture) isTrueLabel(m *view.Message, place grid.Rect) bool {
 
 // countsNotes reports whether the picture says that some notes have no room.
 func (p ringPicture) countsNotes() bool {
-	return ringNoteCount.MatchString(p.words(p.plan.Logs) + " " + p.words(p.plan.Notes) + " ")
+	return ringNoteCount.MatchString(p.row(p.plan.Logs, 0) + " ")
 }
 
 var ringNoteCount = regexp.MustCompile(` \+\d+ `)

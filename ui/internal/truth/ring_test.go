@@ -70,7 +70,7 @@ func ringChecks() checks {
 			return slices.ContainsFunc(s.v.Nodes, func(n *view.Node) bool { return n.Up && s.hasPendingChange(n, s.text(0), committed) })
 		})
 	}
-	readInPicture := wording("term %d", "removed from the cluster", "removed", "cut off", "no quorum", "leaving", "no member", "pinned", ", ",
+	readInPicture := wording("term %d", "commit %d", "removed from the cluster", "removed", "cut off", "no quorum", "leaving", "no member", "pinned", ", ",
 		"logs", "stores", "network", "%s timer", "conflict", "conflict from %d", "snapshot", "timer", "vote", "commit", "applied",
 		"filled", "committed", "known committed", "its node knows that it is committed", "term 2, index 5", "term/index", "not final", "final",
 		"committed up to %d", "%s; not known to %s", "%s; not all know it", "1 more log", "%d more logs",

@@ -32,6 +32,10 @@ type mode struct {
 	isStill, isBeforePage, showsResult bool
 	// marks are the things at which the text points.
 	marks []walkthrough.Mark
+	// marksClients and marksVoters are set if one of them needs a note.
+	marksClients, marksVoters bool
+	// hasLongPairs is set if the page begins with a pair in a store that a narrow column cannot show.
+	hasLongPairs bool
 	// askedAt is the step in which the text asks for the selected node's Ready, -1 for none.
 	askedAt int
 	// isRealTime is set if the cluster ticks by itself. skipsSteps is set while a frame sees only few of its steps.
@@ -54,6 +58,9 @@ func modeOf(f *frame.Frame) mode {
 		return m
 	}
 	m.marks, m.followsText = l.Marks, !l.Away
+	m.marksClients = len(m.marksOf("request"))+len(m.marksOf("get")) > 0
+	m.marksVoters = len(m.marksOf("configuration"))+len(m.marksOf("snapshot")) > 0
+	m.hasLongPairs = slices.ContainsFunc(f.Step(min(max(l.Since, f.Oldest), f.Newest)).View.Nodes, hasLongPair)
 	m.isStill = !f.Playing && !l.Away && !l.UsesTimeline && l.Task.Moves == 0
 	m.isBeforePage = m.isStill && f.At <= l.Since
 	m.showsResult = l.Ran && l.Step != nil && l.Step.HasResult()
@@ -64,6 +71,14 @@ func modeOf(f *frame.Frame) mode {
 		}
 	}
 	return m
+}
+
+// hasLongPair reports whether the first pair of a store is wider than a narrow column.
+func hasLongPair(n *view.Node) bool {
+	for key, value := range n.KV.All {
+		return len(key+"="+value) > twoPairs
+	}
+	return false
 }
 
 // marksOf returns the marks of a kind.
