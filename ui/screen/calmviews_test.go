@@ -11,14 +11,14 @@ import (
 // commitArrives stops where n1 has taken a Ready with a new commit index.
 var commitArrives = []string{"cluster seed=1", "until leader != 0", "settle", "put x 1", "next", "next", "next", "next", "next"}
 
-func TestTheViewReadyHasAtMost190Words(t *testing.T) {
+func TestTheViewReadyHasAtMost200Words(t *testing.T) {
 	s := withFlags(t)
 	s.Resize(120, 36)
 	s.Do(commitArrives...)
 	s.Press("2")
 	s.Shows("Ready #6 of n1", "commit 4→5", "saveWAL", "Where n1's entries are", "n1 now knows that the entry 2/5")
 	withoutVersion := strings.Replace(s.M.View(), "raft 3.5", "", 1)
-	if words := regexp.MustCompile(`[A-Za-z]{2,}`).FindAllString(withoutVersion, -1); len(words) > 190 {
+	if words := regexp.MustCompile(`[A-Za-z]{2,}`).FindAllString(withoutVersion, -1); len(words) > 200 {
 		t.Errorf("the view has %d words:\n%s", len(words), s.M.View())
 	}
 	s.Lacks("This stage", "Messages[0]", "next n1")

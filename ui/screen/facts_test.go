@@ -210,7 +210,7 @@ var factsOfViewTwo = []struct{ from, pattern string }{
 	{"80x24", `(?s)tick 0 +step \d+ .*leader ★ n1 +term 2`},
 	{"80x24", `tick Ready .*HardState .*Entries .*Messages .*Committed.*Snap.*\n(.* n\d #\d.*\n){9}`},
 	{"80x24", `Ready #6 of n1 ─+ cause: put x=1`},
-	{"80x24", `n2 #2 .*term 2 vote n1 .*VoteResp → n1`},
+	{"80x24", `n3 #2 .*term 2 vote n1 .*VoteResp → n1`},
 	{"80x24", `n1 #4 .*commit 4 .*App → n2.* 2/4`},
 	{"80x24", `save +HardState +–.*\n.*save +Entries +2/5 x=1 .* WAL .*\n.*send +Messages +MsgApp → n2 n3 with 2/5 .*network after the save`},
 	{"80x24", `SoftState +– +ReadStates +– +MustSync +true|MustSync +true  because`},

@@ -51,7 +51,7 @@ func TestASnapshotIsSeenWhenItIsTakenSentAndRestored(t *testing.T) {
 		s = open(t, 80, 24, lines...)
 		s.Shows("snapshot → n3", "the MsgSnap for n3 has a snapshot at 9")
 		s.Do("until node(3).commit == 9")
-		s.Shows("snapshot 9 received", "Snapshot         2/9")
+		s.Shows("snapshot 9 received", "Snapshot    2/9")
 		s.Do("until node(3).applied == 9")
 		s.Shows("snapshot 9 restored")
 	}

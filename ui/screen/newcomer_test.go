@@ -56,14 +56,16 @@ func TestTheBoxHasTheMostImportantReadyOfATick(t *testing.T) {
 			if rd := s.M.Frame().ShownReady(); rd == nil || !isWanted(rd) {
 				t.Errorf("%s %s: the box has another Ready:\n%s", setting, script, s.M.View())
 			}
-			s.Shows("✓ in tick ")
+			if setting == "" { // with lanes, the table of the tick has the place of the box
+				s.Shows("✓ in tick ")
+			}
 		}
 	}
 }
 
 // The box is judged in ui/internal/truth while its Ready is the last one, so it must not differ later.
 func TestTheReadyOfATickLooksAsWhenItWasDone(t *testing.T) {
-	isField := regexp.MustCompile(`^[a-z+]+ +(HardState|Entries|Messages|CommittedEntries|Snapshot) `)
+	isField := regexp.MustCompile(`^(?:save|send|apply|save\+apply) +(HardState|Entries|Messages|CommittedEntries|Snapshot) `)
 	fields := func(s *screen) (rows []string) {
 		for row := range strings.Lines(s.M.View()) {
 			if row = strings.TrimLeft(row, "│ "); isField.MatchString(row) {

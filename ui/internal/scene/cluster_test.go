@@ -39,12 +39,12 @@ func marking(f *frame.Frame, m walkthrough.Mark) *frame.Frame {
 
 func TestTheClusterViewHasEachFactOnce(t *testing.T) {
 	screen := usual(answering(t))
-	for _, fact := range []string{"leader", "step 137", "Ready #5", "MsgAppResp ✓ up to 5", "saveWAL", "stage 1", "MustSync"} {
+	for _, fact := range []string{"leader", "step 137", "Ready #5", "MsgAppResp ✓ up to 5", "saveWAL", "MustSync"} {
 		if n := strings.Count(screen, fact); n != 1 {
 			t.Errorf("the screen has %q %d times:\n%s", fact, n, screen)
 		}
 	}
-	lacks(t, screen, "in flight", "next n2", "#15", "save-wal", "on disk", "events ─", "open the call")
+	lacks(t, screen, "in flight", "next n2", "#15", "save-wal", "stage 1", "on disk", "events ─", "open the call")
 }
 
 func TestWithoutBoxesTheFootHasTheLeaderAndTheTerm(t *testing.T) {

@@ -181,7 +181,7 @@ func marksTheNextLine(s *tester) {
 	s.Press("2")
 	s.showsCode("▶ node.Advance()", "✓ "+sendCall+" sent", "── readyLoop")
 	s.Press("2")
-	s.Shows("tick Ready", "2/5 x=1     App → n2 n3")
+	s.showsCode("tick Ready", "2/5 x=1 MsgApp → n2 n3")
 }
 
 func opensTheCall(s *tester) {

@@ -44,7 +44,7 @@ func stepsServeChannels(s *tester) {
 	s.Press("p", "enter", "enter")
 	s.goToIdle()
 	s.Press("2")
-	s.showsCode("put x=1 · 2/5 x=1 App → n1 n2", "commit 5 · AppResp → n3 2/5 x=1")
+	s.showsCode("put x=1 · 2/5 x=1 MsgApp → n1 n2 with 2/5", "commit 5 · MsgAppResp → n3 ✓ up to 5 2/5 x=1")
 }
 
 func electsForAPut(s *tester) {

@@ -61,7 +61,7 @@ func TestAStepMovesNothingInTheBox(t *testing.T) {
 	names := []string{`(save) +HardState`, `(save) +Entries`, `(send) +Messages`, `(apply) +CommittedEntries`, `(save\+apply) Snapshot`}
 	ways := []string{
 		`HardState +(term|commit|vote)`, `Messages +(Msg)`, `HardState.*([▶✗]) WAL`, ` Entries.*([▶✗]) WAL`, `([▶✗]) network`, `([▶✗]) file`,
-		`CommittedEntries.*([▶✗]) (?:kv|Apply)`, `network +(\S)`, ` Entries.*WAL +([^ ·─━●\n])`, `─ (cause:|←|last cause:)`, `(it waits|✓ done|stage \d|✗ not done)`,
+		`CommittedEntries.*([▶✗]) (?:kv|Apply)`, `network +(\S)`, ` Entries.*WAL +([^ ·─━●\n])`, `─ (cause:|←|last cause:)`, `(it waits|✓ done|in progress|✗ not done)`,
 	}
 	f := eventfulRun(t, "")
 	f.ShowsStages = true

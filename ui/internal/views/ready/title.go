@@ -132,9 +132,10 @@ func (v titleMaker) status(room int) []paint.Piece {
 	return v.doneStatus(room)
 }
 
-// progress is status for a Ready in progress. The stages of a user's program are not known.
+// progress is status for a Ready in progress. It names or counts the stages unless they are unknown, or in another pane.
 func (v titleMaker) progress(room int) []paint.Piece {
-	if v.Value.Foreign {
+	isPlain := v.Value.Code == nil && !v.Value.IsStart() // else the pane of the stages need not show how many are left
+	if v.Value.Foreign || v.ShowsStages && isPlain {
 		return paint.CellOf(paint.Accent, v.T("in progress"))
 	}
 	at, stage := len(v.Plan())-len(v.Owner.StagesLeftOf(v.Value))+1, v.CurrentStage()

@@ -32,6 +32,9 @@ func (l *listing) addWrapped(r codeRow, values []paint.Piece) {
 		l.rows = append(l.rows, r)
 		return
 	}
+	if grid.Width(code) <= room && grid.Width(code)+len(valueGap)+paint.Width(values) > room { // it keeps its single row
+		code = withoutFieldNames(code)
+	}
 	rows := walkpane.Wrap(highlight(nil, strings.ReplaceAll(code, "\t", " ")), room, moreRoom)
 	if len(rows) > 1 {
 		room = moreRoom
