@@ -22,7 +22,7 @@ var stillHeads = map[frame.Page][]string{
 	frame.KeyValuePage:  {`key .* (n3) `, `(request) +on `, `request +on .*(outcome)`},
 	frame.DiskPage:      {`# +(record) +content`, `record +content +(bytes)`, `vote +(commit) +log up to`},
 	frame.EventsPage:    {`│ +step +(tick) `},
-	frame.InsidePage:    {`ListenAndServe +(listens)`},
+	frame.InsidePage:    {`^│ +ListenAndServe +(listens)`},
 }
 
 // findHead returns the cell in which the group of a pattern first begins, "" if no row matches.
