@@ -49,7 +49,7 @@ func TestNoCaptionOfAStoryCoversATitle(t *testing.T) {
 		for rows := 1; rows <= 4; rows++ {
 			f.Status = frame.Status{Explains: true, Note: strings.Repeat("word ", (rows*(size[0]-8)-10)/5) + "end."}
 			got := drawInto(f, size[0], size[1]).Render(grid.Plain())
-			hasTable := size[1] < 35 || strings.Contains(got, "── tick Ready")
+			hasTable := size[1] < 35 || regexp.MustCompile("── tick +Ready").MatchString(got)
 			if !strings.Contains(got, "── Ready ") || !strings.Contains(got, "end.") || !hasTable {
 				t.Errorf("%v: a caption of %d rows is cut, or covers a title:\n%s", size, rows, got)
 			}
