@@ -66,7 +66,7 @@ var exceptionsByReason = map[string]map[string]string{
 		"election 3": "answer", "five-minutes 5": "answer", "prevote 9": "answer", "versions 2": "answer",
 	},
 	"is the value of an earlier put, and says nothing about the result": {
-		"nil 9": "answer", "nil 11": "answer", "nil 13": "answer", "reads 5": "answer", "reads 9": "answer",
+		"nil 11": "answer", "reads 5": "answer", "reads 9": "answer",
 	},
 }
 

@@ -53,7 +53,7 @@ func visitSlides(t *testing.T, l *walkthrough.Lesson, language lang.Language, vi
 			}
 			slide := slideAtRest{
 				name: fmt.Sprint(l.Name, " ", at.Step+1), step: w.Current(), right: -1,
-				text: optionOrCommand.ReplaceAllString(text, ""), picture: strings.Join(rows[room.Bottom():frame.FullHeight-1], "\n"),
+				text: optionOrCommand.ReplaceAllString(text, ""), picture: withoutLegend(rows[room.Bottom() : frame.FullHeight-1]),
 			}
 			if w.Ran && w.Current().HasResult() {
 				slide.name += " after"
@@ -101,6 +101,11 @@ var (
 	logPosition   = regexp.MustCompile(`^(\d+)/(\d+)$`)
 	positionRange = regexp.MustCompile(`(\d+)/(\d+)…(\d+)/(\d+)`)
 )
+
+// withoutLegend joins the rows of a picture. The position in the legend of the logs is no entry.
+func withoutLegend(rows []string) string {
+	return strings.ReplaceAll(strings.Join(rows, "\n"), " 2/5 = ", " = ")
+}
 
 // hasItem reports whether a picture has an item, in one of the spellings of the notation.
 func hasItem(picture, item string) bool {

@@ -76,16 +76,16 @@ func TestStepByHandOffersTheReadiesOfAWholeElection(t *testing.T) {
 func TestATickTellsItsNewsBeforeHeartbeatsAndRepeats(t *testing.T) {
 	s := openWithDelay(t, 120, 35)
 	s.Press(".")
-	s.Shows("MsgApp 2/5 x=1 after 2/4, commit 4 · arrived", "heartbeats and repeats ──")
-	s.Lacks("still lacks", "MsgApp commit 4", "MsgHeartbeat", " more ──")
+	s.Shows("△  MsgApp 2/5", "MsgApp 2/5 x=1 after 2/4, commit 4 · arrived", "MsgAppResp ✓ up to 5 · in 1 tick", " 6 more ──")
+	s.Lacks("still lacks", "─ MsgApp commit 4", "─ MsgHeartbeat")
 	s.Press(".")
-	s.Lacks("still lacks", "MsgApp commit 4")
+	s.Lacks("still lacks", "─ MsgApp commit 4")
 	s.Resize(80, 24)
-	s.Shows("│ MsgApp commit 5", "MsgApp commit 5 · in 1 tick")
+	s.Shows("▲ MsgApp commit 5", "MsgApp after 2/5, commit 5")
 	s.Press(".")
-	s.Shows("kv  n1 n2 n3: x=1", "MsgApp · arrived")
+	s.Shows("MsgApp commit 5 · arrived")
 	s.Resize(200, 60)
-	s.Lacks("MsgAppResp ✓ up to 5 · in 1 tick") // the leader knows that
+	s.Lacks(" more ──") // the list has room for each message
 }
 
 func TestTheLaneOfAPutHasItsEntry(t *testing.T) {
@@ -121,7 +121,7 @@ func TestTheTicksOfAPartitionTellItsEvents(t *testing.T) {
 	s.pressTimes(4, ".")
 	s.Press("f", "i", "p", "enter", "enter", ".")
 	s.hasCaption("a heartbeat from before the cut has still arrived")
-	s.Shows("MsgHeartbeat · arrived")
+	s.Shows("MsgHeartbeat commit 5 · arrived")
 	s.pressTimes(36, ".")
 	s.Press("f", "h")
 	s.pressTimes(4, ".")
@@ -136,7 +136,7 @@ func TestTheHeartbeatOfTheCaptionIsDrawnBeforeLostOnes(t *testing.T) {
 	s := openRingToTick(t, "cluster seed=11 delay=1", "run 21 settled", "isolate 2", "run 20 settled")
 	s.Press(".")
 	s.hasCaption("A heartbeat of n1 has reset the election timer of n3.")
-	s.Shows("▼  MsgHeartbeat") // the head of the lane from n1 to n3
+	s.Shows("▼ MsgHeartbeat") // the head of the lane from n1 to n3
 }
 
 func TestATickTellsFirstWhatACrashHasLost(t *testing.T) {

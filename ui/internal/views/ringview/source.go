@@ -6,6 +6,7 @@ import (
 	"raftviz/cluster/explain/notation"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/grid"
 	"raftviz/ui/internal/caption/ticksummary"
 	"raftviz/ui/internal/pane/nodestate"
 	"raftviz/ui/internal/pane/notate"
@@ -14,7 +15,7 @@ import (
 	"raftviz/walkthrough"
 )
 
-// mode says what a picture tells. Only modeOf asks whether it is that of a lesson, a live cluster or a recording.
+// mode says what a picture tells. Only this file asks whether it is that of a lesson, a live cluster or a recording.
 type mode struct {
 	hasNumbers, hasLogs, hasMessages bool
 	// isAboutProgress is set if the picture has the leader's progress at both levels.
@@ -32,10 +33,8 @@ type mode struct {
 	isStill, isBeforePage, showsResult bool
 	// marks are the things at which the text points.
 	marks []walkthrough.Mark
-	// marksClients and marksVoters are set if one of them needs a note.
-	marksClients, marksVoters bool
-	// hasLongPairs is set if the page begins with a pair in a store that a narrow column cannot show.
-	hasLongPairs bool
+	// page decides the places. It is the same before and after the page has run.
+	page page
 	// askedAt is the step in which the text asks for the selected node's Ready, -1 for none.
 	askedAt int
 	// isRealTime is set if the cluster ticks by itself. skipsSteps is set while a frame sees only few of its steps.
@@ -50,7 +49,8 @@ func modeOf(f *frame.Frame) mode {
 		isForBeginner: !f.LessonDetail.HasReady(), hasText: f.Lesson != nil, askedAt: -1,
 		isRealTime: f.Live, skipsSteps: f.Live && f.Playing && !f.Past(), isComplete: !f.Recorded(),
 	}
-	m.isAboutProgress = (f.LessonDetail.HasProgress() || f.MarksKind(frame.Member)) && !m.isForBeginner
+	m.page = pageOf(f)
+	m.isAboutProgress = (f.LessonDetail.HasProgress() || m.page.marksProgress) && !m.isForBeginner
 	m.hasPlainWords = m.isForBeginner || !m.hasNumbers && !m.hasText
 	m.leavesDetailsToText = !m.hasNumbers && (m.hasText || m.isForBeginner)
 	l := f.Lesson
@@ -58,9 +58,6 @@ func modeOf(f *frame.Frame) mode {
 		return m
 	}
 	m.marks, m.followsText = l.Marks, !l.Away
-	m.marksClients = len(m.marksOf("request"))+len(m.marksOf("get")) > 0
-	m.marksVoters = len(m.marksOf("configuration"))+len(m.marksOf("snapshot")) > 0
-	m.hasLongPairs = slices.ContainsFunc(f.Step(min(max(l.Since, f.Oldest), f.Newest)).View.Nodes, hasLongPair)
 	m.isStill = !f.Playing && !l.Away && !l.UsesTimeline && l.Task.Moves == 0
 	m.isBeforePage = m.isStill && f.At <= l.Since
 	m.showsResult = l.Ran && l.Step != nil && l.Step.HasResult()
@@ -71,6 +68,43 @@ func modeOf(f *frame.Frame) mode {
 		}
 	}
 	return m
+}
+
+// page says what the page of a lesson needs room for. It is zero without a lesson.
+type page struct {
+	// marksNotes is set if a text points at a client or at voters. marksEntries is set if one points at several entries.
+	marksNotes, marksEntries, marksProgress bool
+	// markedKey is the width of the longest key at which a text points, 0 for none.
+	markedKey int
+	// hasLongPairs is set if the page begins with a pair in a store that a narrow column cannot show.
+	hasLongPairs bool
+}
+
+func pageOf(f *frame.Frame) (p page) {
+	l := f.Lesson
+	if l == nil {
+		return p
+	}
+	texts := [][]walkthrough.Mark{l.Marks}
+	if l.Step != nil {
+		texts = append(texts, l.Step.Marks(false), l.Step.Marks(true))
+	}
+	for _, marks := range texts {
+		indexes := slices.Sorted(slices.Values(mode{marks: marks}.markedIndexes()))
+		p.marksEntries = p.marksEntries || len(slices.Compact(indexes)) > 1
+		for _, mark := range marks {
+			switch mark.Kind {
+			case "request", "get", "configuration", "snapshot":
+				p.marksNotes = true
+			case "progress":
+				p.marksProgress = true
+			case "key":
+				p.markedKey = max(p.markedKey, grid.Width(mark.Name), 1)
+			}
+		}
+	}
+	p.hasLongPairs = slices.ContainsFunc(f.Step(min(max(l.Since, f.Oldest), f.Newest)).View.Nodes, hasLongPair)
+	return p
 }
 
 // hasLongPair reports whether the first pair of a store is wider than a narrow column.
