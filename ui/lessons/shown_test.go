@@ -21,7 +21,7 @@ import (
 // pictureFact matches a fact of a picture: a role, a term, a position, a pair, a message, a field, a stage, a call or a count.
 var pictureFact = regexp.MustCompile(strings.Join([]string{
 	`★ leader|\bcandidate|\bfollower|\blearner|\bcrashed|cut off|\bconflict|not saved|on disk|MemoryStorage|\bclient|\btimer`,
-	`\b(term|tick|commit|applied) \d+|\b\d+ of \d+|\b\d+ in flight|needs \d+ more|\b(match|next|vote)\b`,
+	`\b(term|tick|commit|applied) \d+|\b\d+ of \d+|needs \d+ more|\b(match|next|vote)\b`,
 	`\b\d+/\d+|\b[a-z]+=\w+|Msg[A-Z]\w+|Ready #\d+`, fieldName, stageName, `\b\w+\(`,
 }, "|"))
 
