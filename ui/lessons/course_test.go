@@ -134,13 +134,13 @@ func TestAStepShowsWhatItsTextTellsInThatOrder(t *testing.T) {
 		step   int
 		want   []string
 	}{
-		{"crash", 7, []string{"✗ config skipped"}},
+		{"crash", 7, []string{"CommittedEntries 1/1…2/6 skipped"}},
 		{"confstate", 4, []string{"n4 ignored"}},
 		{"figure8", 2, []string{"n1 became leader", "partitioned"}},
 		{"figure8", 9, []string{"overwrote 2/6…2/7 in its log, among them the entry 2/7 (x=milk)", "commit index is now 8"}},
 		{"versions", 2, []string{"n1 became candidate", "n1 counted its own MsgVoteResp"}},
 		{"versions", 8, []string{"received a MsgReadIndex", "received a MsgHeartbeatResp", "client waits"}},
-		{"async", 3, []string{"Messages MsgStorageAppend │ │ CommittedEntries"}},
+		{"async", 3, []string{"Messages MsgStorageAppend │ │ apply CommittedEntries"}},
 	}, 7) {
 		s := openCourseAt(t, tt.lesson, tt.step)
 		seen, _ := s.playNews()

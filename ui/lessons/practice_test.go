@@ -64,7 +64,7 @@ func TestThePracticeShowsItsFactsAndThenTheReady(t *testing.T) {
 	} {
 		s := openInCourse(t, tt.lesson)
 		s.Send(func() { s.lesson().walkTo(s.M, lessonstate.Position{Step: tt.step - 1}) })
-		s.Shows(append(tt.facts, "─ ? ─", "CommittedEntries? Snapshot?")...)
+		s.Shows(append(tt.facts, "─ ? ─", "apply CommittedEntries ?")...)
 		s.Press("1", " ")
 		s.Shows(append(tt.ready, "Ready?")...)
 	}

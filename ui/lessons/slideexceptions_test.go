@@ -25,7 +25,6 @@ var exceptionsByReason = map[string]map[string]string{
 		"practice-restarts 8": "Config.Applied", "practice-restarts 8 after": "Config.Applied",
 	},
 	"is the name of a field, which the empty box has for each question": {"practice-elections 4": "answer", "practice-replication 7": "answer"},
-	"is in the next Ready": {"ready 8": "ReadStates"},
 	"is lost or replaced, and the picture shows that it is gone": {
 		"crash 11 after": "2/5 2/6", "find-the-bug 8": "MsgSnap",
 		"ready 4 after": "SoftState MsgVote", "shape 11 after": "2/6", "snapshot 10 after": "MsgSnap",

@@ -229,7 +229,11 @@ func (b *box) drawValue(f *frame.Frame, c grid.Canvas, d *field, x int, at cell)
 	case d.fit == nil:
 		return paint.Write(c, x, 0, end, d.absent(end-x)...)
 	}
-	end = paint.Write(c, x, 0, end, d.fit(end-x)...)
+	if at.target == 0 {
+		end = paint.Write(c, x, 0, end, d.withOutcome(f, end-x)...)
+	} else {
+		end = paint.Write(c, x, 0, end, d.fit(end-x)...)
+	}
 	hasOwnRows := d.name == b.opened || b.listsItems
 	if d.items != nil && !hasOwnRows && (f.MarksKind(frame.Entry) || f.MarksKind(frame.Message)) {
 		for _, it := range d.items() {
@@ -237,6 +241,23 @@ func (b *box) drawValue(f *frame.Frame, c grid.Canvas, d *field, x int, at cell)
 		}
 	}
 	return end
+}
+
+// withOutcome returns the value for a cell without an arrow. A tick follows it if there is room. A warning follows it even if
+// the value then needs a shorter form.
+func (d *field) withOutcome(f *frame.Frame, width int) []paint.Piece {
+	value, words := d.fit(width), paint.In(d.outcome.style, "✓")
+	switch {
+	case d.outcome.style == paint.Warn || d.outcome.style == paint.Bad:
+		words = d.outcome.within(f, true, width)
+		value = d.fit(width - 1 - grid.Width(words.Text))
+	case !d.outcome.isSafe:
+		return value
+	}
+	if isOnlyCut := paint.Width(value) <= 1; isOnlyCut || paint.Width(value)+1+grid.Width(words.Text) > width {
+		return d.fit(width)
+	}
+	return append(slices.Clip(value), paint.Plain(" "), words)
 }
 
 // drawWay draws the arrow from column x to the destination, what has become of the field, and the second destination.

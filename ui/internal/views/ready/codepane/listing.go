@@ -83,7 +83,7 @@ func isPresent(r codeRow) bool { return r.isPresent }
 // among them, and then turn by most of a page.
 func (l *listing) firstRow(height int) int {
 	present := l.find(isPresent)
-	if present < 0 {
+	if present < 0 && !slices.ContainsFunc(l.below, isPresent) {
 		present = l.find(func(r codeRow) bool { return r.hasMark && r.state == readystate.Next })
 	}
 	top, page := l.top, max(height*2/3, 1)

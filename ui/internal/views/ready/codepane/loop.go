@@ -185,6 +185,9 @@ func (p *smallNode) addLoop(l *listing) {
 		p.add(l, line)
 	}
 	p.addOutside(l)
+	if p.LessonDetail.HasLoop() && l.height-l.rowsAbove() < readyLines { // the text relies on the calls
+		l.notes = nil
+	}
 	room := l.height - l.rowsAbove()
 	l.footRows, l.footTitle = footRows(room, len(l.rows)), p.T("outside the loop")
 	if p.IsOverview() && p.Lesson == nil { // the picture shows the clients and the messages

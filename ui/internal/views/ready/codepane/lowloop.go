@@ -30,8 +30,13 @@ func (p *smallNode) fitLoop(l *listing, rows int) {
 		return
 	}
 	l.calls = readyLines - 1
-	if p.LessonDetail.HasLoop() && l.difference != "" { // on a slide, it covers no call
-		rows -= max(len(grid.Wrap(l.difference, l.width))-l.footRows, 0)
+	if p.LessonDetail.HasLoop() { // on a slide, the foot covers no call
+		if l.difference != "" {
+			rows -= max(len(grid.Wrap(l.difference, l.width))-l.footRows, 0)
+		}
+		if l.footRows == 0 {
+			l.below = nil
+		}
 	}
 	present := l.find(isPresent)
 	if 0 <= present && present < l.top {

@@ -115,15 +115,21 @@ func (v stageView) name(p place, s readystate.State) stageName {
 	return stageName{x: stagesX + p.x, y: p.y, text: v.nameStage(p.Stage), look: readystate.Looks[s], item: v.StageItem(p.Stage), canBeSelected: s != readystate.Skipped, isNext: s == readystate.Next}
 }
 
-// line places a plan that is too long for its row. It begins with the newest stage that is done, and counts those without room.
+// line places a plan that is too long for its row. It counts the stages without room: the first ones that are done, except for
+// the newest one, and then the last ones.
 func (v stageView) line(width int) []stageName {
 	const countWidth = len("+2  ")
 	plan, first := v.Plan(), 0
-	for first+1 < len(plan) && v.StateAt(first+1) == readystate.Done {
+	restFits := func() bool { return height(flow(plan[first:], width-stagesX-countWidth-1, glyphWidth)) == 1 }
+	for !restFits() && v.StateAt(first+1) == readystate.Done {
 		first++
 	}
 	indent := min(first, 1) * countWidth
-	places := flow(plan[first:], width-stagesX-indent-countWidth, glyphWidth)
+	room := width - stagesX - indent - 1
+	if !restFits() {
+		room -= countWidth
+	}
+	places := flow(plan[first:], room, glyphWidth)
 	places = slices.DeleteFunc(places, func(p place) bool { return p.y > 0 })
 	names := v.namePlan(places, first)
 	for i := range names {
