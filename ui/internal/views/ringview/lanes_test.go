@@ -205,3 +205,12 @@ func TestNotesWithoutRoomAreCounted(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyANoteThatIsTooLongIsWrapped(t *testing.T) {
+	all := []note{noteOf(paint.Text, "committed, not applied")}
+	for width, want := range map[int]int{21: 2, 22: 1} {
+		if got := wrapFirst(all, width); len(got) != want {
+			t.Errorf("%d columns have the notes %v", width, got)
+		}
+	}
+}
