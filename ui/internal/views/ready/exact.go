@@ -336,7 +336,7 @@ func paintFields(r *exact.Row, fields []exact.Field) (pieces []paint.Piece) {
 
 // drawExactLines draws the lines that fit, around the selected or the marked one. It returns the index of the first.
 func (v exactView) drawExactLines(c grid.Canvas, page *exactPage) (top int) {
-	marks := exactMarker{tracker{v.Shown}}.markRows(page.rows)
+	marks := exactMarker{tracker(v)}.markRows(page.rows)
 	firstLine := func(row int) int {
 		return slices.IndexFunc(page.lines, func(l exactLine) bool { return l.row == row && l.isFirst })
 	}

@@ -72,11 +72,11 @@ func (v fieldMaker) takenField(name view.ReadyPart) (d field) {
 		d.fit = v.readStates()
 	case view.PartMustSync:
 		value := paint.In(paint.Strong, fmt.Sprint(rd.MustSync))
-		d.fit, d.isMinor = forms([]paint.Piece{value, paint.Label(explainer{v.Shown}.whySynced())}, []paint.Piece{value}), true
+		d.fit, d.isMinor = forms([]paint.Piece{value, paint.Label(explainer(v).whySynced())}, []paint.Piece{value}), true
 	}
 	if d.fit != nil && v.hasWay(name) {
 		writes, lastChange := v.Notation.Survey(v.Value.CommittedEntries)
-		d.way, d.outcome = tracker{v.Shown}.way(name, routeOf(name, writes, lastChange))
+		d.way, d.outcome = tracker(v).way(name, routeOf(name, writes, lastChange))
 	}
 	return d
 }
@@ -124,7 +124,7 @@ func (v fieldMaker) waitingField(name view.ReadyPart) (d field) {
 	if name == view.PartCommittedEntries && committed.Len() > 0 {
 		writes, lastChange = v.Notation.SurveyLog(v.Owner.Log, committed)
 	}
-	d.way, _ = tracker{v.Shown}.way(name, routeOf(name, writes, lastChange))
+	d.way, _ = tracker(v).way(name, routeOf(name, writes, lastChange))
 	return d
 }
 
