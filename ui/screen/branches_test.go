@@ -21,7 +21,7 @@ func TestActingInThePastStartsABranch(t *testing.T) {
 	newest := s.M.Viewer.Newest()
 	s.Press("[")
 	s.Status("back 10", "P plays the recorded steps; a new command here starts a branch")
-	s.Shows("Cluster · seed 1 ─", fmt.Sprintf("◀ step %d of %d", newest-10, newest))
+	s.Shows("Cluster · seed 1 · raft 3.5 ─", fmt.Sprintf("◀ step %d of %d", newest-10, newest))
 	s.Press("T")
 	s.Status("tick all", fmt.Sprintf("branch-1 begins at step %d of main; B shows all branches", newest-10))
 	s.Shows("seed 1 · branch-1", fmt.Sprintf("step %d ", newest-7))
@@ -93,7 +93,7 @@ func TestAScriptStopsAtAViolation(t *testing.T) {
 	}
 	s.Status("settle", v.Text.String())
 	s.Shows("✗ election-safety", "▮▮ paused", fmt.Sprintf("(steps %d and %d)", v.Steps[0], newest),
-		"1 line of the script did not run", "leaders n1 n2", "✗ forget-vote-on-")
+		"1 line of the script did not run", "n1 ★ leader", "n2 ★ leader", "✗ forget-vote-on-")
 	s.Press("!")
 	s.Status(fmt.Sprintf("goto %d", v.Steps[0]), v.String())
 	s.Shows("! breach of keep-promises", "n1 ★ leader")

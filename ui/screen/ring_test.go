@@ -24,8 +24,8 @@ func TestTheKeyOfViewOneSwitchesBetweenTheRowAndTheRing(t *testing.T) {
 	if !s.hasRing() {
 		t.Error("the key from another view has left the ring")
 	}
-	s.Click("1 ring")
-	s.Shows("1 cluster", "the nodes in a row; 1 shows them in a ring")
+	s.Click("1ring")
+	s.Shows("1row", "the nodes in a row; 1 shows them in a ring")
 	if s.hasRing() || s.M.Viewer.At() != step {
 		t.Errorf("the screen is at step %d, want the row at step %d", s.M.Viewer.At(), step)
 	}

@@ -102,15 +102,15 @@ func TestWithTwoLeadersTheProgressIsThatOfTheSelectedOne(t *testing.T) {
 	}
 }
 
-func TestALongCaptionCoversNeitherANodeNorTheTitleOfTheReady(t *testing.T) {
+func TestALongResultIsWholeAndLeavesTheReadyAndTheAlert(t *testing.T) {
 	s := ledByN1(t, "nodes=3")
 	s.Do("put x 1", "next")
 	s.Press("#")
 	for _, explains := range []bool{false, true} {
 		f := s.M.Frame()
-		f.Status, f.NeedsWholeCaption = frame.Status{Note: strings.Repeat("A long text. ", 15) + "Its end.", Explains: explains}, true
+		f.Status, f.NeedsWholeCaption = frame.Status{Note: strings.Repeat("A long text. ", 15) + "Its end.", Explains: explains}, explains
 		text := drawInto(f, 80, 24).Render(grid.Plain())
-		if strings.Count(text, "╰─ term 2") != 2 || !regexp.MustCompile(`Its end. *│\n├── Ready #`).MatchString(text) || !strings.Contains(text, "apply Snapshot ") {
+		if !regexp.MustCompile(`(?s)✓ safe.*A long text.*Its end. *│\n.── Ready #.* Snapshot `).MatchString(text) {
 			t.Errorf("something is covered:\n%s", text)
 		}
 	}

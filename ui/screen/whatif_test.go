@@ -67,7 +67,7 @@ func TestTheNameOfASettingLeadsToIt(t *testing.T) {
 
 func TestTheScreenNamesOwnSettingsAndANewCluster(t *testing.T) {
 	t.Parallel()
-	for width, want := range map[int]string{80: "seed 1 · raft 3.5 · checkquorum inflight=2 · seed-1", 100: "checkquorum inflight=2", 140: "seed 1 · raft 3.5 · checkquorum inflight=2"} {
+	for width, want := range map[int]string{80: "seed 1 · checkquorum inflight=2 · seed-1", 100: "checkquorum inflight=2", 140: "seed 1 · checkquorum inflight=2 · seed-1"} {
 		s := open(t, width, 24, "cluster", "run 1")
 		s.Enter("cluster checkquorum=true inflight=2")
 		s.Shows(want, "the old one is a branch")

@@ -33,7 +33,7 @@ func describe(f *frame.Frame, title string) (all forms) {
 	if len(names) > 0 {
 		count = f.Plural(len(names), "1 setting", "%d settings")
 	}
-	if version == "" && hasOwnSettings(f) {
+	if version == "" && hasOwnSettings(f) && f.Branch == "" {
 		add(title, about, "raft "+view.Raft35.String(), settings)
 	}
 	add(title, about, version, settings)

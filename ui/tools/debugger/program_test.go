@@ -150,7 +150,7 @@ func TestTheStoresOfAProgramHaveTheAnswersOfTheLastComparison(t *testing.T) {
 	t.Run("against the log", func(t *testing.T) {
 		s := node.open(t, "settle", "campaign 1", "settle", "put x 1", "compare")
 		s.Press("6")
-		s.showsCode(fmt.Sprintf("asked in step %d, at index 5", s.M.Viewer.At()), `key n1 n2 n3 x "1" "1" "1"`, "no violation")
+		s.showsCode(fmt.Sprintf("asked in step %d, at index 5", s.M.Viewer.At()), `key n1 n2 n3 last put x "1" "1" "1"`, "no violation")
 		s.Do("get x via 2", "put x 2", "settle", "get x via 2")
 		s.Enter("compare")
 		s.showsCode("✗ state-machine-safety", "≠ not the last put", `x "2" ≠ "1" "2" "2"`, "✓ got: x=1", "≠ differs: x=1")

@@ -71,7 +71,7 @@ var Table = []Sign{
 	{"━▸", "=>", `━▸`, "the pane in which the arrow keys select, on a screen without frames"},
 	{"›", ">", "", "what follows is a typed command, a call, or an item of a menu or a path"},
 	{"▏", ")", `(?m)(^| )▏`, "an explanation, such as the caption of the shown step"},
-	{"\" more", "", `" (more|更多)`, "the key \" shows the whole caption"},
+	{"\" for the rest", "", `" (for the rest|查看全文)`, "the key \" shows the whole caption"},
 	{"▮▮", "||", "", "paused: the steps do not play, or the leader sends no entries to this member"},
 	{"◀ step", "< step", `◀ `, "an earlier step is shown, and not the newest one"},
 	{"━━━──", "===--", `━●|●──|━━`, "the timeline, heavy up to the shown step; click it to go there"},
