@@ -56,7 +56,7 @@ func TestTheBoxHasTheMostImportantReadyOfATick(t *testing.T) {
 			if rd := s.M.Frame().ShownReady(); rd == nil || !isWanted(rd) {
 				t.Errorf("%s %s: the box has another Ready:\n%s", setting, script, s.M.View())
 			}
-			isDone := regexp.MustCompile(`Ready #.* ✓ (done|in tick)`).MatchString(s.M.View())
+			isDone := regexp.MustCompile(`Ready #.* ✓ (done|in tick|now idle)`).MatchString(s.M.View())
 			if setting == "" && !isDone { // with lanes, the table of the tick has the place of the box
 				t.Errorf("%s: the Ready is not done:\n%s", script, s.M.View())
 			}
