@@ -7,7 +7,6 @@ import (
 
 	"github.com/muesli/termenv"
 
-	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
@@ -24,22 +23,6 @@ func ringAfter(t *testing.T, lines ...string) *frame.Frame {
 	f := frametest.Of(t, frame.ClusterPage, lines...)
 	f.Ring = true
 	return f
-}
-
-func findBoxes(f *frame.Frame, size [2]int) map[view.NodeID]grid.Rect {
-	drawInto(f, size[0], size[1])
-	boxes := map[view.NodeID]grid.Rect{}
-	for _, a := range f.HitAreas {
-		if _, has := boxes[a.Item.Node]; !has && a.Item.Kind == frame.Node && a.Pane == frame.NodesPane {
-			boxes[a.Item.Node] = a.Rect
-		}
-	}
-	return boxes
-}
-
-// hasCrossed reports whether two places that differed in an axis have changed their order in it.
-func hasCrossed(wasA, wasB, nowA, nowB grid.Rect) bool {
-	return (wasA.X-wasB.X)*(nowA.X-nowB.X) < 0 || (wasA.Y-wasB.Y)*(nowA.Y-nowB.Y) < 0
 }
 
 func TestNoCaptionOfAStoryCoversATitle(t *testing.T) {

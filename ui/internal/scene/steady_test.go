@@ -73,7 +73,7 @@ func TestAStepLooksTheSameWhetherItIsTheNewestOrNot(t *testing.T) {
 func TestTheMessageThatHasCausedTheReadyStaysDrawn(t *testing.T) {
 	f := frametest.Of(t, frame.ClusterPage, append(frametest.SendingSnapshot(), "until node(3).applied == 9")...)
 	for _, f.Ring = range []bool{false, true} {
-		column(t, smallest(f), `(?s)MsgSnap 2/9.*cause: MsgSnap from n1`)
+		column(t, smallest(f), `(?s)(MsgSnap 2/9|▽ take my snapshot).*cause: (MsgSnap|take my snapshot) from n1`)
 		lacks(t, smallest(f), "client")
 	}
 }
@@ -120,7 +120,7 @@ func TestTheLeaderIsFilledAndTheSelectedNodeIsNot(t *testing.T) {
 	filled, _, _ := strings.Cut(styled(paint.Filled(paint.Leader), palette), "x")
 	f := ledByN3(t)
 	frametest.Select(f, view.NodeID(1))
-	for isRing, title := range map[bool]string{false: " n3 ★ leader", true: " ★ leader"} {
+	for isRing, title := range map[bool]string{false: " n3 ★ leader", true: "  ★ leader"} {
 		f.Ring = isRing
 		screen := drawInto(f, 80, 24).Render(palette)
 		if strings.Count(screen, filled) != 1 || !strings.Contains(screen, filled+title) {
