@@ -2,6 +2,7 @@ package lessons
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"raftviz/cluster/labtest"
@@ -14,7 +15,9 @@ import (
 // A page has one layout for each view that it names. Its clicks, an answer, a hint, a fault and its result move nothing.
 func TestAPageHasOneLayout(t *testing.T) {
 	for _, language := range []string{"en", "zh"} {
-		for _, l := range labtest.Sample(walkthrough.Own(language).Lessons, 8) {
+		course := walkthrough.Own(language)
+		withMarkedFields := course.Find("crash")
+		for _, l := range append(slices.Clone(labtest.Sample(course.Lessons, 8)), withMarkedFields) {
 			for _, size := range [][2]int{{80, 24}, {120, 35}} {
 				t.Run(fmt.Sprintf("%s/%s/%dx%d", language, l.Name, size[0], size[1]), func(t *testing.T) {
 					t.Parallel()

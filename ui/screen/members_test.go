@@ -35,7 +35,7 @@ func TestMembersAreSeenOnASmallScreen(t *testing.T) {
 	}
 	s := ledByN1(t, "nodes=8")
 	s.Do("add 9")
-	s.Shows("voters 1 2 3 4 5 6 7 8", "add n9 is not committed", "n9 ◌")
+	s.Shows("voters 1 2 3 4 5 6 7 8", "add n9 is not committed", "n9 joining")
 }
 
 func TestASnapshotIsSeenWhenItIsTakenSentAndRestored(t *testing.T) {
