@@ -2,7 +2,6 @@ package lessons
 
 import (
 	"fmt"
-	"slices"
 	"testing"
 
 	"raftviz/cluster/labtest"
@@ -15,9 +14,7 @@ import (
 // A page has one layout for each view that it names. Its clicks, an answer, a hint, a fault and its result move nothing.
 func TestAPageHasOneLayout(t *testing.T) {
 	for _, language := range []string{"en", "zh"} {
-		course := walkthrough.Own(language)
-		withMarkedFields := course.Find("crash")
-		for _, l := range append(slices.Clone(labtest.Sample(course.Lessons, 8)), withMarkedFields) {
+		for _, l := range labtest.Sample(walkthrough.Own(language).Lessons, 8) {
 			for _, size := range [][2]int{{80, 24}, {120, 35}} {
 				t.Run(fmt.Sprintf("%s/%s/%dx%d", language, l.Name, size[0], size[1]), func(t *testing.T) {
 					t.Parallel()
@@ -63,5 +60,15 @@ func checkPagesStandStill(s *lessonScreen, l *walkthrough.Lesson) {
 		check("the result")
 		s.Enter("isolate 1")
 		check("a fault")
+	}
+}
+
+func TestAPageHasTheReadyBeforeItsResultMarksAField(t *testing.T) {
+	s := openLesson(t, 80, 24, lessonWith("## A\nBefore.\n~~~raft view=ring\ncampaign 1\n~~~\nIt has a [HardState](raft:field/HardState).\n"))
+	s.goTo(walkOf(s.M).Beginning(0))
+	before := s.M.Layout()
+	s.goTo(lessonstate.Position{Ran: true})
+	if s.M.Layout() != before || before.Panes[frame.FieldsPane].Empty() {
+		s.failf("the result has changed the layout, or the page has no Ready")
 	}
 }
