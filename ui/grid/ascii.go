@@ -21,9 +21,6 @@ func (g *Grid) ASCII() {
 // ascii returns the character that replaces r. It returns r if r is a letter or a digit, and
 // "?" for an unknown symbol.
 func ascii(r rune) rune {
-	if isBraille(r) {
-		return brailleToASCII(r)
-	}
 	if a, ok := signs.Substitute(r); ok {
 		return a
 	}

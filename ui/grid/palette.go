@@ -64,7 +64,7 @@ func (l *Look) spec(s Style, ofLine bool) Spec {
 }
 
 // IsLine reports whether a sign is a line, a block or a dot.
-func IsLine(r rune) bool { return r >= '─' && (r <= '▟' || isBraille(r)) || r == '·' }
+func IsLine(r rune) bool { return r >= '─' && r <= '▟' || r == '·' }
 
 // Palette has the escape codes of all styles for one terminal.
 type Palette struct {

@@ -30,9 +30,6 @@ var shapes = func() map[rune][]block {
 	for i, r := range []rune("╭╮╰╯") {
 		m[r] = lines(boxSides[2+i], 1.2)
 	}
-	for r := firstBraille + 1; r <= lastBraille; r++ {
-		m[r] = brailleBlocks(r)
-	}
 	return m
 }()
 

@@ -90,7 +90,7 @@ var escapedBytes = func() (all [256]string) {
 func simpleWidth(r rune) int {
 	switch {
 	case r >= 0x20 && r < 0x7f, r >= 0xa1 && r < 0x300 && r != 0xad, r >= 0x400 && r < 0x483,
-		r >= 0x2190 && r < 0x2200, r >= 0x2500 && r < 0x25fd, isBraille(r),
+		r >= 0x2190 && r < 0x2200, r >= 0x2500 && r < 0x25fd,
 		r == '…', r == '–', r == '—', r == '⏸', r == '‹', r == '›', r == '★', r == '✓', r == '✗':
 		return 1
 	case r >= 0x4e00 && r < 0xa000, r >= 0xac00 && r < 0xd7a4, r >= 0x3001 && r < 0x3012, r >= 0xff01 && r < 0xff61:

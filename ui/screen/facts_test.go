@@ -218,7 +218,7 @@ var factsOfViewTwo = []struct{ from, pattern string }{
 	{"80x24", `CommittedEntries –.*\n.*Snapshot +–`},
 	{"80x24", `(?s)▶ .*save-wal.*append-storage.*send.*advance`},
 	{"80x24", `1 ?━+ term 2 ━+●`},
-	{"120x35", `n1 #4 +MsgAppResp from n2`},
+	{"120x35", `n1 #4 +MsgAppResp .*← n2`},
 	{"120x35", `unstable .*\[2/5\].*\n.*WAL .*2/4.*\n.*MemoryStorage .*2/4`},
 	{"120x35", `(?s)commit 4.*applied 4`},
 	{"120x35", `a crash resets it to 3`},

@@ -64,7 +64,7 @@ func TestTheHeaderExplainsTwoLeaders(t *testing.T) {
 func TestALargeScreenAddsTheTableAndTheDisks(t *testing.T) {
 	for _, size := range [][2]int{{200, 50}, {120, 50}} {
 		screen := drawInto(answering(t), size[0], size[1]).Render(grid.Plain())
-		for _, pattern := range []string{"tick Ready", "on disk +up to entry 4", `▸ +n\d #5 `, `▶ +saveWAL`} {
+		for _, pattern := range []string{"tick +Ready", "on disk +up to entry 4", `▸ +n\d #5 `, `▶ +saveWAL`} {
 			column(t, screen, pattern)
 		}
 		lacks(t, screen, "‹ next")

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"unicode"
 
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
@@ -83,10 +82,8 @@ func findUnknownSymbols(screen string) string {
 	for _, s := range signs.FindIn(screen, signs.InEnglish) {
 		known += string(s.Form)
 	}
-	isBraille := func(r rune) bool { return unicode.Is(unicode.Braille, r) }
-	hasDots := strings.ContainsFunc(known, isBraille) // some patterns stand for all
 	unknown := slices.DeleteFunc([]rune(screen), func(r rune) bool {
-		return !signs.IsSymbol(r) || strings.ContainsRune(known, r) || hasDots && isBraille(r)
+		return !signs.IsSymbol(r) || strings.ContainsRune(known, r)
 	})
 	for _, found := range asciiSign.FindAllStringSubmatch(strings.ReplaceAll(screen, " ", "  "), -1) { // a match uses up a blank
 		if sign := strings.Join(found[1:], ""); !strings.Contains(known, sign) {

@@ -18,7 +18,7 @@ func briefOutcomeChecks() checks {
 	})}
 	for brief, words := range map[string]string{
 		"in OS cache": "in the OS cache", "kept on disk": "still on disk", "write is lost": "this write is lost",
-		"commit is lost": "commit index is lost", "saved, unused": "on disk, but unused", "files damaged": "files are damaged",
+		"index not kept": "commit index is lost", "saved, unused": "on disk, but unused", "files damaged": "files are damaged",
 		"still in log": "still in the log", "memory is lost": "lost with the memory", "some skipped": "partly skipped",
 		"in snapshot": "applied, in a snapshot", "after apply": "after the apply", "no answer yet": "not answered yet",
 	} {

@@ -100,8 +100,7 @@ func TestSomePackageDrawsEachSymbol(t *testing.T) {
 		}
 	}
 	for symbol := range substitutes {
-		isComputed := unicode.Is(unicode.Braille, symbol) // from its dots
-		if !isComputed && !strings.ContainsRune(source.String(), symbol) {
+		if !strings.ContainsRune(source.String(), symbol) {
 			t.Errorf("no package draws %c", symbol)
 		}
 	}

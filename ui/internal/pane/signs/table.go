@@ -30,9 +30,8 @@ var Table = []Sign{
 
 	// Further signs of logs, timers and members.
 	{"◷", "t", "", "the election timer, in a small box"},
-	{"⠤⠒⠊", "--'", `[\x{2801}-\x{28ff}]`, "the lane of a message, in a crowded ring"},
 	{"░", ":", "", "a snapshot, or entries that only a snapshot still has"},
-	{"▐1-5▌", "[1-5]", `[▐\[]\d+-\d`, "the entries 1 to 5, folded"},
+	{"▐1-5▌  ▐…2/5▌", "[1-5]  [~2/5]", `[▐\[](\d+-\d|…)`, "folded entries: those from 1 to 5, or all up to 2/5"},
 	{"▁▂▃▄▅▆▇", "__--==#", `[▁▂▃▄▅▆▇]{2}|[▂▃▄▅▆▇]`, "the election timer in each tick: the node campaigns at the top"},
 	{"┄ ┆ ╍ ╏", "- : = :", "", "the frame of a node that does not vote: a learner, or no member"},
 
@@ -55,6 +54,7 @@ var Table = []Sign{
 
 	// Signs of all panes.
 	{"○", "o", "", "pending: a Ready, a request, a goroutine, a goal or a write in the buffer waits"},
+	{"└", "+", "", "this line says more about the row above it"},
 	{"»", ">", "", "it is active in this step"},
 	{"n3 #6", "", `#\d|#  +re`, "a number: the sixth Ready of n3, or a message's own number"},
 	{"×6", "x6", "", "six times: so many messages, or how fast the steps play"},
