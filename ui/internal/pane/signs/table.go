@@ -31,7 +31,7 @@ var Table = []Sign{
 	// Further signs of logs, timers and members.
 	{"◷", "t", "", "the election timer, in a small box"},
 	{"░", ":", "", "a snapshot, or entries that only a snapshot still has"},
-	{"▐1-5▌  ▐…2/5▌", "[1-5]  [~2/5]", `[▐\[](\d+-\d|…)`, "folded entries: those from 1 to 5, or all up to 2/5"},
+	{"▐1-5▌", "[1-5]", `[▐\[](\d+-\d|…)`, "the entries 1 to 5, folded; a cut sign before 2/5 stands for all entries up to that one"},
 	{"▁▂▃▄▅▆▇", "__--==#", `[▁▂▃▄▅▆▇]{2}|[▂▃▄▅▆▇]`, "the election timer in each tick: the node campaigns at the top"},
 	{"┄ ┆ ╍ ╏", "- : = :", "", "the frame of a node that does not vote: a learner, or no member"},
 
