@@ -33,26 +33,36 @@ func TestTable(t *testing.T) {
 	}
 }
 
-func TestTick(t *testing.T) {
-	const led = "cluster seed=11 heartbeat=3 delay=1; run 15 settled; "
-	for name, script := range map[string]string{
-		"election":  "cluster seed=11 delay=1; run 12 settled",
-		"put":       led + "put x 1 nowait; run 1 settled",
-		"too many":  "run 20 settled; put x 1 nowait; run 1 settled",
-		"refusal":   led + "isolate 1; put x 1; run 3 settled; heal; campaign 1; run 1 settled",
-		"snapshot":  "cluster catchup=0; run 20 settled; isolate 1; put x 1; settle; snapshot 3; heal; run 1 settled",
-		"five idle": "cluster nodes=5; run 3 settled",
-	} {
-		s := session.New("")
-		t.Cleanup(func() { s.Close() })
-		for _, line := range labtest.Lines(script) {
-			if _, err := s.Do(line); err != nil {
-				t.Fatal(err)
-			}
+const led = "cluster seed=11 heartbeat=3 delay=1; run 15 settled; "
+
+// ticks has scripts that end with a tick.
+var ticks = map[string]string{
+	"election":  "cluster seed=11 delay=1; run 12 settled",
+	"put":       led + "put x 1 nowait; run 1 settled",
+	"too many":  "run 20 settled; put x 1 nowait; run 1 settled",
+	"refusal":   led + "isolate 1; put x 1; run 3 settled; heal; campaign 1; run 1 settled",
+	"snapshot":  "cluster catchup=0; run 20 settled; isolate 1; put x 1; settle; snapshot 3; heal; run 1 settled",
+	"five idle": "cluster nodes=5; run 3 settled",
+}
+
+// frameOfTick returns the frame that shows the last tick of a script.
+func frameOfTick(t *testing.T, script string) *frame.Frame {
+	s := session.New("")
+	t.Cleanup(func() { s.Close() })
+	for _, line := range labtest.Lines(script) {
+		if _, err := s.Do(line); err != nil {
+			t.Fatal(err)
 		}
-		f := frametest.Showing(s, frame.ClusterPage)
-		f.Tick = ticksummary.At(s.Lab().Kept(), f.At)
-		f.TickRow = f.Tick.Highlight(1)
+	}
+	f := frametest.Showing(s, frame.ClusterPage)
+	f.Tick = ticksummary.At(s.Lab().Kept(), f.At)
+	f.TickRow = f.Tick.Highlight(1)
+	return f
+}
+
+func TestTick(t *testing.T) {
+	for name, script := range ticks {
+		f := frameOfTick(t, script)
 		t.Run(name, func(t *testing.T) {
 			frametest.EachSize(t, [][2]int{{44, 5}, {78, 6}, {118, 8}}, func(t *testing.T, w, h int) {
 				g, own := grid.New(w, h), *f
@@ -61,6 +71,37 @@ func TestTick(t *testing.T) {
 				frametest.RequireEqual(t, g)
 			})
 		})
+	}
+}
+
+func TestATickIsDrawnIntoAPaneOfAnySize(t *testing.T) {
+	for _, script := range ticks {
+		f := frameOfTick(t, script)
+		for width := 1; width <= 180; width++ {
+			for height := 1; height <= 8; height++ {
+				f.HitAreas = nil
+				DrawTick(f, frame.FieldsPane, grid.New(width, height).Canvas())
+			}
+		}
+	}
+}
+
+func TestEachLineOfATickIsShownFoldedOrCounted(t *testing.T) {
+	for name, script := range ticks {
+		f := frameOfTick(t, script)
+		w := newWriter(f, 78, narrowTick)
+		for f.TickRow = f.Tick.Before.Step; f.TickRow <= f.At; f.TickRow++ {
+			lines := w.listTick()
+			for height := range len(lines) + 2 {
+				shown, count := fitLines(lines, height)
+				for _, l := range shown {
+					count += max(len(l.folded), 1)
+				}
+				if len(shown) > height || count != len(lines) {
+					t.Errorf("%s: %d rows have %d lines, which with the count stand for %d of %d", name, height, len(shown), count, len(lines))
+				}
+			}
+		}
 	}
 }
 

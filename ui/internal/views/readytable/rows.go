@@ -157,8 +157,11 @@ func (w *writer) formatGot(r readylist.Row, width int) string {
 	})
 }
 
-// notationAt returns the notation for the messages that exist after a step.
+// notationAt returns the notation for the messages that exist after a step. Only plain words need to read that step.
 func (w *writer) notationAt(step int) notation.Writer {
+	if !w.HasPlainNames() {
+		return w.notation
+	}
 	return plainwords.NotationAt(w.Frame, &w.Step(step).View)
 }
 

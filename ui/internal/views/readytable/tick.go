@@ -32,7 +32,7 @@ func DrawTick(f *frame.Frame, pane frame.Pane, c grid.Canvas) {
 	if c.H() >= heightWithVerbs || isPhone {
 		top = 2
 	}
-	height := c.H() - top
+	height := max(c.H()-top, 0)
 	lines, hidden := fitLines(w.listTick(), height)
 	rows := say.Each(lines, w.rowOfLine)
 	w.numberTicks(rows, func(i int) int { return lines[i].step })
