@@ -39,9 +39,8 @@ type listing struct {
 	calls int
 	// keptRows is the number of rows that a long difference must leave.
 	keptRows int
-	// top is the first visible row of a long listing. keepsTop is set if the foot has a present line that stands above it.
-	top      int
-	keepsTop bool
+	// top is the first visible row of a long listing.
+	top int
 	// end is the index of the first row that a new page need not show, 0 for none.
 	end int
 	// shift is the number of columns of indentation that no row gets.
@@ -87,7 +86,7 @@ func (l *listing) firstRow(height int) int {
 		present = l.find(func(r codeRow) bool { return r.hasMark && r.state == readystate.Next })
 	}
 	top, page := l.top, max(height*2/3, 1)
-	for present >= 0 && present < top && !l.keepsTop {
+	for present >= 0 && present < top {
 		top -= page
 	}
 	margin := 1 // the rest of a program's long line

@@ -11,7 +11,7 @@ import (
 	"raftviz/ui/internal/views/ready/readystate"
 )
 
-// This file chooses the lines of the loop for a pane that is too low for all. The height decides, and no step.
+// This file chooses the lines of the loop for a pane that is too low for all. They always keep their order.
 
 // readyLines is the number of the lines from the one that takes a Ready to the call of Advance.
 const readyLines = 10
@@ -38,10 +38,9 @@ func (p *smallNode) fitLoop(l *listing, rows int) {
 			l.below = nil
 		}
 	}
-	present := l.find(isPresent)
-	if 0 <= present && present < l.top {
-		l.keepsTop = true
-		l.addBelow(l.rows[present])
+	if present := l.find(isPresent); 0 <= present && present < take {
+		l.top = min(l.top, present)
+		return
 	}
 	if len(l.rows)-take > rows {
 		l.rows, l.top = l.rows[take:], 0
@@ -49,31 +48,21 @@ func (p *smallNode) fitLoop(l *listing, rows int) {
 	}
 }
 
-// addBelow adds a line of the loop to the foot.
-func (l *listing) addBelow(r codeRow) {
-	r.text = strings.TrimSpace(r.text)
-	l.below = slices.Insert(l.below, 0, r)
-}
-
 // dropRareCalls removes calls until the loop has so many rows.
 func (p *smallNode) dropRareCalls(l *listing, rows int) {
 	of := p.Stages
-	lines := []nodecode.Line{of[view.TriggerSnapshot], p.AnswerReads, of[view.ApplySnapshot], of[view.SaveSnapshot]}
-	if p.LessonDetail.HasLoop() {
-		l.dropLongRemarks()
-		lines = append(lines, p.Take, of[view.Publish], of[view.Send], of[view.AppendStorage], of[view.SaveWAL])
+	lines := []nodecode.Line{
+		of[view.TriggerSnapshot], p.AnswerReads, of[view.ApplySnapshot], of[view.SaveSnapshot],
+		p.Take, of[view.Publish], of[view.Send], of[view.AppendStorage], of[view.SaveWAL],
 	}
+	l.dropLongRemarks()
 	for _, line := range lines {
 		i := l.find(func(r codeRow) bool { return r.line == line })
 		if len(l.rows) <= rows || p.isNeeded(l.rows[i]) {
 			continue
 		}
-		if l.rows[i].isPresent && line != p.Take {
-			l.addBelow(l.rows[i])
-		}
 		l.rows = slices.Delete(l.rows, i, i+1)
 	}
-
 }
 
 // dropLongRemarks removes the remarks that would cut their calls.
@@ -85,9 +74,9 @@ func (l *listing) dropLongRemarks() {
 	}
 }
 
-// isNeeded reports whether a low pane must keep a call: a fault or a mark is about it, or a lesson shows it at work.
+// isNeeded reports whether a low pane must keep a call: a fault or a mark is about it, or it has work.
 func (p *smallNode) isNeeded(r codeRow) bool {
 	isMarked := r.line != p.AnswerReads && slices.Contains(p.MarkedNames(frame.Stage), readystate.StageOfLine(r.line).String())
 	hasWork := r.line != p.Take && (r.isPresent || r.hasMark && r.state != readystate.Skipped && !r.isFaint)
-	return isMarked || p.hasFault(r) || hasWork && p.LessonDetail.HasLoop()
+	return isMarked || p.hasFault(r) || hasWork
 }
