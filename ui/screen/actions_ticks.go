@@ -78,18 +78,21 @@ func previousReady(m *Model) {
 	}
 }
 
-// moveInTick moves the highlight in the table of a tick by a number of Readies. It reports whether the arrow keys belong to
-// that table.
+// moveInTick moves the highlight in the table of a tick by a number of Readies. Beyond the last one, it shows the rows
+// that follow. It reports whether the arrow keys belong to that table.
 func moveInTick(m *Model, by int) bool {
 	f, l := m.Viewer.Content(), m.Layout()
 	table := l.TickTable(f)
 	hasKeys := f.Focus == frame.NodesPane || f.Focus == table
-	if table == frame.NoPane || f.TickRow == 0 || !hasKeys {
+	if table == frame.NoPane || !hasKeys {
 		return false
 	}
-	row := min(max(f.Tick.Find(f.TickRow)+by, 0), len(f.Tick.Readies)-1)
-	m.Viewer.SelectTickRow(f.Tick.Readies[row])
-	m.announceNode()
+	row, count := max(f.Tick.Find(f.TickRow)+by, 0), len(f.Tick.Readies)
+	m.Viewer.ShowTickEnd(by > 0 && row >= count)
+	if count > 0 && !f.ShowsTickEnd {
+		m.Viewer.SelectTickRow(f.Tick.Readies[min(row, count-1)])
+		m.announceNode()
+	}
 	return true
 }
 

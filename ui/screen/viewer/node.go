@@ -16,7 +16,10 @@ func (s *selection) Selected() view.NodeID { return s.selected }
 
 // Choice returns the selected node, and how it was selected.
 func (s *selection) Choice() subject.Choice {
-	return subject.Choice{Framed: s.selected, Pinned: s.pinned, Chosen: s.chosen, Asked: s.asked, Skimmed: s.skimmed, Row: s.tickRow, Page: s.page}
+	return subject.Choice{
+		Framed: s.selected, Pinned: s.pinned, Chosen: s.chosen, Asked: s.asked, Skimmed: s.skimmed,
+		Row: s.tickRow, PastRowsAt: s.pastRowsAt, Page: s.page,
+	}
 }
 
 // RestoreChoice returns to an earlier choice. A pinned node stays.
@@ -74,6 +77,14 @@ func (s *selection) SelectRow(row frame.Item) {
 func (s *selection) SelectTickRow(rd ticksummary.Ready) {
 	s.SelectByHand(rd.Node)
 	s.tickRow = rd.Step
+}
+
+// ShowTickEnd scrolls the table of the tick to its end, or back to its highlighted Ready.
+func (v *Viewer) ShowTickEnd(shows bool) {
+	v.pastRowsAt = 0
+	if shows {
+		v.pastRowsAt = v.At()
+	}
 }
 
 // NotePace notes whether the way from the step `before` has passed heartbeats. isSingle is set if the user has asked for

@@ -32,8 +32,8 @@ type selection struct {
 	pinned   bool
 	// chosen is set if the user has chosen that node, and has not stepped since.
 	chosen bool
-	// tickRow is subject.Choice.Row.
-	tickRow int
+	// tickRow and pastRowsAt are Row and PastRowsAt of subject.Choice.
+	tickRow, pastRowsAt int
 	// asked is subject.Choice.Asked.
 	asked view.NodeID
 	// opensCall is set while the code pane shows the function that the marked line calls.

@@ -59,7 +59,9 @@ type Choice struct {
 	// Skimmed is set if the user has come to the shown step by running many steps: see SkimmedAfter.
 	Skimmed bool
 	// Row is the step of the Ready that the user has last chosen in the table of a tick, 0 for none.
-	Row  int
+	Row int
+	// PastRowsAt is the step at which the user has scrolled past the last Ready of that table, 0 for none.
+	PastRowsAt int
 	Page frame.Page
 }
 
@@ -131,7 +133,7 @@ func (c Choice) showsRequest() bool { return c.Chosen && !c.Pinned && c.Asked !=
 func (s Subject) Show(f *frame.Frame) {
 	f.Selected, f.Pinned, f.Skims = s.in.Framed, s.in.Pinned, s.in.skims()
 	f.Acting, f.Ready, f.KeepsReady, f.IsReadyOfTick = s.Node, s.Ready, s.KeepsReady, s.IsOfTick
-	f.TickRow = s.in.rowOfTick(s.Node)
+	f.TickRow, f.ShowsTickEnd = s.in.rowOfTick(s.Node), s.in.PastRowsAt == s.in.At
 }
 
 // stays reports whether the frame has stayed on its node, whichever node has acted.

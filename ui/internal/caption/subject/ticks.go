@@ -44,27 +44,29 @@ func (s Situation) showsNodeOfTick() bool {
 	return s.isAboutTick() && hasReady && !followsFrame
 }
 
-// nodeOfTick returns the node of the tick's most important Ready or event, or else frameOfTick. A node that is down has no Ready.
+// nodeOfTick returns the node of the tick's most important Ready, or else that of its most important event, or else frameOfTick.
 func (s Situation) nodeOfTick() view.NodeID {
 	id := s.frameOfTick()
 	if news := s.Tick.News(); len(news) > 0 && news[0].Node != 0 && s.view().Node(news[0].Node).Up {
 		id = news[0].Node
 	}
-	return s.Tick.MainNode(id)
+	if row := s.Tick.Highlight(s.Tick.MainNode(id)); row > 0 {
+		return s.Kept.Step(row).Node
+	}
+	return id
 }
 
-// readyOfTick returns the steps of a node's most important Ready in the tick that has just ended. It returns nil if the
+// readyOfTick returns the steps of a node's highlighted Ready in the tick that has just ended. It returns nil if the
 // screen shows another Ready: one that is not done, or the last one beside a lesson, whose text can be about it.
 func (s Situation) readyOfTick(id view.NodeID) []*view.Step {
 	if !s.isAboutTick() || s.Plays || s.InLesson {
 		return nil
 	}
-	n := s.view().Node(id)
-	hasNews := s.Tick.MainReady(id) != nil || s.hasChosenRow() && n.Up
-	if !hasNews || n.BusyLane() != view.NoLane || n.ReadyWaiting || n.StalledLane() != view.NoLane {
+	n, row := s.view().Node(id), s.rowOfTick(id)
+	if row == 0 || n.BusyLane() != view.NoLane || n.ReadyWaiting || n.StalledLane() != view.NoLane {
 		return nil
 	}
-	return frame.ReadySteps(s.Kept.Step, id, s.Oldest, s.endOfReady(s.Kept.Step(s.rowOfTick(id))))
+	return frame.ReadySteps(s.Kept.Step, id, s.Oldest, s.endOfReady(s.Kept.Step(row)))
 }
 
 // hasChosenRow reports whether the user has chosen a Ready of the shown tick, and has not chosen another node since.
@@ -73,14 +75,17 @@ func (s Situation) hasChosenRow() bool {
 }
 
 // rowOfTick returns the step of the highlighted Ready in the table of the tick, 0 for none. id is the node of the subject.
+// Outside a lesson, the Ready is one of that node, so that the table and the box agree.
 func (s Situation) rowOfTick(id view.NodeID) int {
 	switch {
 	case s.Tick == nil:
 		return 0
 	case s.hasChosenRow():
 		return s.Row
+	case s.InLesson || !s.isAboutTick():
+		return s.Tick.Highlight(id)
 	}
-	return s.Tick.Highlight(id)
+	return s.Tick.HighlightOf(id)
 }
 
 // endOfReady returns the last step that works on the Ready which a step has taken.

@@ -153,7 +153,7 @@ func (w *writer) formatGot(r readylist.Row, width int) string {
 		case call.Function == "Step", call.Function == "":
 			return grid.Clip(w.Say(r.SayCause(w.Step, w.Causes)), width)
 		}
-		return grid.Fit(width, w.Say(r.SayCause(w.Step, w.Causes)), earlier+call.Function+"()")
+		return grid.Fit(width, w.Say(r.SayCause(w.Step, w.Causes)), earlier+call.Function+"()", earlier+call.Function)
 	})
 }
 
@@ -170,7 +170,8 @@ func (w *writer) notationAt(step int) notation.Writer {
 func (w *writer) formatReceived(m *view.Message, step, width int) string {
 	labels := w.notationAt(step).NamedLabels(m)
 	forms := say.Each(labels, func(label string) string { return label + " ← " + w.Node(m.From) })
-	return grid.Fit(width, append(forms, labels...)...)
+	tight := say.Each(labels, func(label string) string { return label + "←" + w.Node(m.From) })
+	return grid.Fit(width, slices.Concat(forms, tight, labels)...)
 }
 
 // markedCells returns the cells at which a lesson can point: the fields of the shown Ready, and the entries of any Ready.

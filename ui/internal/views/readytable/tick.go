@@ -9,6 +9,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/caption/ticksummary"
 	"raftviz/ui/paint"
 	"raftviz/ui/screen/keyaction"
 )
@@ -33,7 +34,7 @@ func DrawTick(f *frame.Frame, pane frame.Pane, c grid.Canvas) {
 		top = 2
 	}
 	height := max(c.H()-top, 0)
-	lines, hidden := fitLines(w.listTick(), height)
+	lines, hidden := fitLines(w.listTick(), height, f.ShowsTickEnd)
 	rows := say.Each(lines, w.rowOfLine)
 	w.numberTicks(rows, func(i int) int { return lines[i].step })
 	if w.columns[tickColumn].width > 0 {
@@ -76,14 +77,15 @@ func (w *writer) earlierRows(count int) []row {
 func (w *writer) tickTitle(hidden, end int) []paint.Piece {
 	name := w.nameTicks()
 	remarks := []string{""}
-	switch opens := w.F("%s opens ▸", w.Key(keyaction.PreviousReady.Name(), "(")); {
+	key := w.Key(keyaction.PreviousReady.Name(), "(")
+	switch opens := w.F("%s opens ▸", key); {
 	case w.Tick.Skipped > 0:
 		remarks = []string{w.F("only its last %d steps", w.At-w.Tick.Before.Step), w.T("only its end")}
 	case hidden > 0:
 		count := w.F("%d more", hidden)
 		remarks = []string{count + " " + w.Signs.Keys("↑↓") + " · " + opens, count + " " + w.Signs.Keys("↑↓"), count}
 	case w.TickRow > 0 && w.TickRow < w.At:
-		remarks = []string{opens, ""}
+		remarks = []string{w.F("key %s opens ▸", key), opens, ""}
 	}
 	remark := strings.TrimSuffix(grid.Fit(end-margin-grid.Width(name+" ·  "), remarks...), " · ")
 	if remark == "" {
@@ -98,6 +100,8 @@ func (w *writer) nameTicks() string {
 	switch {
 	case w.columns[tickColumn].width > 0:
 		return w.F("up to tick %d", tick)
+	case w.Tick.Phase == ticksummary.Between:
+		return w.F("after tick %d", tick)
 	case len(rows) > 0 && w.clockOf(rows[0].Step) < tick:
 		return w.F("tick %d–%d", w.clockOf(rows[0].Step), tick)
 	}

@@ -3,6 +3,7 @@ package readytable
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"raftviz/cluster/explain/readylist"
 	"raftviz/cluster/view"
@@ -118,7 +119,7 @@ func (w *writer) describeReaction(r ticksummary.Reaction) (remark []paint.Piece)
 		remark = paint.CellOf(paint.AccentStrong, w.F("%v→%v", r.OldRole, r.NewRole))
 	}
 	for _, e := range r.Refusals {
-		text := w.notation.Event(e)
+		text := strings.TrimPrefix(w.notation.Event(e), w.Node(e.Node)+" ")
 		if why := e.Rejection(); why != nil {
 			text = w.F("refuses: %s", why.Reason())
 		}
@@ -154,11 +155,24 @@ func (w *writer) nodeRow(r *ticksummary.Row) row {
 		line.text = paint.CellOf(paint.Accent, w.T("a Ready waits"))
 	}
 	if !w.hasReady(r.Now.ID) {
-		for _, change := range w.Tick.Timers(r) {
-			line.text = joinRemarks(line.text, paint.CellOf(paint.Dim, w.Say(change.Words(w.HasPlainNames()))))
-		}
+		line.text = w.addTimers(line.text, r)
 	}
 	return line
+}
+
+// addTimers adds the changes of a node's timers to a text. If not all have room, the last one counts most: the timers show the first.
+func (w *writer) addTimers(text []paint.Piece, r *ticksummary.Row) (whole []paint.Piece) {
+	last := w.columns[snapshotColumn]
+	room := last.x + last.width - w.columns[firstPartColumn].x
+	for changes := w.Tick.Timers(r); ; changes = changes[1:] {
+		whole = text
+		for _, change := range changes {
+			whole = joinRemarks(whole, paint.CellOf(paint.Dim, w.Say(change.Words(w.HasPlainNames()))))
+		}
+		if len(changes) <= 1 || paint.Width(whole) <= room {
+			return whole
+		}
+	}
 }
 
 // formatUnanswered returns the name of some messages if they all have the same one, and else their number.
@@ -177,26 +191,36 @@ func (w *writer) formatUnanswered(got []*view.Message, width int) string {
 }
 
 // fitLines returns the lines for a pane of that height, and the number of those that it leaves out. It first folds as many quiet
-// lines as it must. If that is not enough, it shows the other lines around the highlighted one.
-func fitLines(lines []tickLine, height int) (shown []tickLine, hidden int) {
+// lines as it must. If that is not enough, it shows the other lines around the highlighted one, or the last ones.
+func fitLines(lines []tickLine, height int, showsEnd bool) (shown []tickLine, hidden int) {
 	if len(lines) <= height {
 		return lines, 0
 	}
 	rest, quiet := takeQuiet(lines, len(lines)-height+1)
-	if len(rest) < height {
-		return append(rest, tickLine{kind: foldLine, step: -1, folded: quiet}), 0
+	if quiet != nil {
+		rest = append(rest, tickLine{kind: foldLine, step: -1, folded: quiet})
 	}
-	const following = 2 // the highlighted line and the next one, which can be its remark
+	if len(rest) <= height {
+		return rest, 0
+	}
 	highlighted := slices.IndexFunc(rest, func(l tickLine) bool { return l.isHighlighted })
+	const following = 2 // the highlighted line and the next one, which can be its remark
 	firstReady := slices.IndexFunc(rest, func(l tickLine) bool { return l.kind != faultLine }) // the user knows the faults before it
 	top := max(highlighted+min(following, height)-height, firstReady)
 	if top > 0 && rest[top].kind == remarkLine { // its row is out of sight
 		top++
 	}
+	if showsEnd {
+		top = len(rest)
+	}
 	top = max(min(top, len(rest)-height), 0)
 	shown = rest[top : top+height]
-	if height > 0 {
-		shown[0].isFirst = true
+	if height == 0 {
+		return nil, len(lines)
+	}
+	shown[0].isFirst = true
+	if shown[height-1].kind == foldLine {
+		return shown, top
 	}
 	return shown, len(lines) - height
 }
