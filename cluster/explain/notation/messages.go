@@ -55,11 +55,12 @@ func (w Writer) WaitingMessagesOf(n *view.Node, counts view.MessageCounts, width
 type detail int
 
 const (
-	withPayload detail = iota // MsgApp → n2 with 2/5 remove n1, 2/6 x=1
-	withValues                // MsgAppResp → n3 ✓ up to 5
-	withNames                 // MsgApp ×4 → n1 n2
-	withRanges                // MsgApp ×8 → n1…n4
-	withCount                 // MsgApp ×4
+	withPayload   detail = iota // MsgApp → n2 with 2/5 remove n1, 2/6 x=1
+	withValues                  // MsgAppResp → n3 ✓ up to 5
+	withPositions               // MsgApp → n4 with 1/1…2/6
+	withNames                   // MsgApp ×4 → n1 n2
+	withRanges                  // MsgApp ×8 → n1…n4
+	withCount                   // MsgApp ×4
 )
 
 // minValuesWidth is the least width of a list with values. So the rows of a narrow column all look alike.
@@ -161,7 +162,7 @@ func (w Writer) writeBatches(batches []batch, d detail) Text {
 		slices.SortFunc(batches, byPlace)
 	}
 	match := haveSameKind
-	if d <= withValues {
+	if d <= withPositions {
 		match = differOnlyInReceiver
 	}
 	return join("; ", say.Each(mergeBatches(batches, match), func(b batch) Text { return w.writeBatch(&b, d) })...)
@@ -176,7 +177,7 @@ func (w Writer) writeBatch(b *batch, d detail) Text {
 		head += " → " + w.Nodes(b.to, d == withRanges)
 	}
 	text := Text{{Text: head, IsRare: b.rank == snapshotRank}}
-	if d <= withValues {
+	if d <= withPositions {
 		text = append(text, w.writeValues(b, d)...)
 	} else if b.rejects {
 		text = append(text, Piece{Text: " ✗", Refuses: true})
@@ -210,7 +211,7 @@ func (w Writer) writeValues(b *batch, d detail) Text {
 	switch isProposal := b.name == raftpb.MsgProp; {
 	case isProposal && b.sample == nil:
 		return nil
-	case b.sample == nil, !isProposal && b.rank != changeRank:
+	case b.sample == nil, !isProposal && (b.rank != changeRank || d == withPositions):
 	case d == withPayload:
 		carried = w.Carried(b.sample, longPayload)
 	default:

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/walltime"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -33,7 +34,13 @@ func formatAlert(f *frame.Frame, l *frame.Layout) forms {
 	if isCalm(f) {
 		return warningsOfPage(f)
 	}
-	return withNote(alerts(f), formatNote(f, l))
+	alert, note := alerts(f), formatNote(f, l)
+	if f.Past() && isWrong(alert[0]) { // it would seem to be about the present
+		return slices.Concat(forms{joinTexts(note[0], alert[0])}, say.Each(alert, func(form []paint.Piece) []paint.Piece {
+			return slices.Concat(note[1], []paint.Piece{paint.Plain(" ")}, form)
+		}))
+	}
+	return withNote(alert, note)
 }
 
 // drawRight draws a text at the right end of a slot, and cuts it to that slot.

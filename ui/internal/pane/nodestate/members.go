@@ -197,7 +197,7 @@ func (m *Members) SayPending() string {
 			return m.f.F("%s is committed", change)
 		}
 		hasApplied := func(n *view.Node) bool { return n.Applied >= m.pending.Index || n.Removed && m.pendingRemoves(n.ID) }
-		if m.f.Lesson != nil && slices.ContainsFunc(m.f.View().Nodes, hasApplied) {
+		if slices.ContainsFunc(m.f.View().Nodes, hasApplied) {
 			return m.f.F("%s is committed, not applied on %v", change, m.on.ID)
 		}
 		return m.f.F("%s is committed, not applied", change)

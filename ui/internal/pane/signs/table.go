@@ -66,7 +66,7 @@ var Table = []Sign{
 	{"?", "", `\?\?| \? [^h帮]`, "not known, or only guessed"},
 	{"≈", "~", "", "slow: a link delays or loses messages, or a disk takes long"},
 	{"+n4  ~n4  -n4", "", `(^|[^\w])[-+~]n?\d`, "a change makes n4 a voter, makes it a learner, or removes it"},
-	{"↑ ↓", "^ v", "", "there is more above or below; also the arrow keys"},
+	{"↑ ↓", "^ v", "", "there is more above or below; the way of a message from its sender; also the arrow keys"},
 	{"▸", ">", `(?m)(^|[^━])▸`, "the selected row or node"},
 	{"━▸", "=>", `━▸`, "the pane in which the arrow keys select, on a screen without frames"},
 	{"›", ">", "", "what follows is a typed command, a call, or an item of a menu or a path"},

@@ -118,7 +118,7 @@ func (v fieldMaker) waitingField(name view.ReadyPart) (d field) {
 	case view.PartReadStates:
 		d.fit = v.readCount(w.Reads)
 	case view.PartMustSync: // raft computes it when the Ready is taken
-		d.absent = forms(paint.CellOf(paint.Faint, "?"))
+		d.absent = forms(paint.CellOf(paint.Faint, v.T("? not known until it is taken")), paint.CellOf(paint.Faint, v.T("later")))
 	}
 	writes, lastChange := 0, uint64(0)
 	if name == view.PartCommittedEntries && committed.Len() > 0 {

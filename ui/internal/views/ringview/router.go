@@ -180,8 +180,8 @@ func (r *router) addLine(a *arrow) {
 	switch {
 	case r.isCut(a.way):
 		own.style, own.isDashed = paint.Bad, true
-	case a.isQuiet:
-		own.style, own.isDashed = paint.Faint, true
+	case a.isQuiet && !a.isLost():
+		own.style = paint.Faint
 	case a.isLost():
 		own.cells = a.Cells[:a.end]
 		r.out.lines = append(r.out.lines, line{a.Cells[a.end:], paint.Faint, true})
@@ -203,7 +203,7 @@ func (r *router) addSign(cell ringlayout.Cell, style grid.Style, sign string) {
 }
 
 // addSigns adds the heads and the crosses. A dot shows how far a slow or a moving message has come. Answers that differ have
-// their signs at their senders.
+// their signs at their senders. Other messages to a hub share one head, so each has an arrow at its sender.
 func (r *router) addSigns(group []arrow) {
 	differ := slices.ContainsFunc(group, func(a arrow) bool { return a.Reject != group[0].Reject })
 	for _, a := range slices.Backward(group) {
@@ -218,8 +218,13 @@ func (r *router) addSigns(group []arrow) {
 		if a.at != a.end || isSlow {
 			r.out.signs = slices.Insert(r.out.signs, 0, label{paint.In(style, "●"), a.Cells[a.at].Rect()}) // it covers no head
 		}
-		if differ {
-			r.addSign(a.Cells[0], colorOf(a.Message), signOf(a.Message))
+		switch first, second := a.Cells[0], a.Cells[min(1, len(a.Cells)-1)]; {
+		case differ:
+			r.addSign(first, colorOf(a.Message), signOf(a.Message))
+		case r.ring.HasHub() && a.to == r.hub && second.Y > first.Y:
+			r.addSign(first, style, "↓")
+		case r.ring.HasHub() && a.to == r.hub && second.Y < first.Y:
+			r.addSign(first, style, "↑")
 		}
 		if a.hasCross() {
 			r.addSign(a.Cells[a.end], paint.LossStyle(r.View(), a.Message), "╳")
