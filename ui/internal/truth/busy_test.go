@@ -136,30 +136,30 @@ func cutPane(screen [][]rune, pane grid.Rect) (rows []string) {
 	return rows
 }
 
+// fieldHeads has the verb and the name of each of the five fields.
+var fieldHeads = []*regexp.Regexp{
+	regexp.MustCompile(`^ +save +HardState\b`), regexp.MustCompile(`^ +save +Entries\b`), regexp.MustCompile(`^ +send +Messages\b`),
+	regexp.MustCompile(`^ +apply +CommittedEntries\b`), regexp.MustCompile(`^ +save\+apply +Snapshot\b`),
+}
+
 // fieldValue matches the value of a field, up to its arrow or to the end of the row.
-var fieldValue = regexp.MustCompile(`^(–|.*?)(?: [●·─━]+[▷▶●✗].*| *$|  .*)`)
+var fieldValue = regexp.MustCompile(`^ *(–|.*?)(?: [●·─━]+[▷▶●✗].*| ▶ .*| *$|  .*)`)
 
 // readBox returns the values of the five fields. ok is false unless they have the first rows of the box, in their order.
+// In a narrow and high box, each value has the row below its name.
 func readBox(box []string) (values []string, ok bool) {
-	const valueColumn = 20
-	for _, row := range box[1:] {
-		name, rest := strings.TrimSpace(string([]rune(row)[:valueColumn])), string([]rune(row)[valueColumn:])
-		value := fieldValue.FindStringSubmatch(strings.Replace(rest, "  ", " \x00", strings.Count(rest, " bytes")))[1]
-		switch value = strings.Replace(value, "\x00", " ", 1); {
-		case name == "" && len(values) > 0:
-			values[len(values)-1] = strings.TrimSpace(values[len(values)-1] + " " + value)
-		case len(values) == len(fiveFields):
-			return values, true
-		case name == fiveFields[len(values)]:
-			values = append(values, value)
-		case name != "":
+	rows, pitch := box[1:], 1
+	if len(rows) > 2 && fieldHeads[1].MatchString(rows[2]) {
+		pitch = 2
+	}
+	for i, head := range fieldHeads {
+		if (i+1)*pitch > len(rows) || !head.MatchString(rows[i*pitch]) {
 			return nil, false
 		}
-		if len(values) == len(fiveFields) && value == "" {
-			break
-		}
+		rest := head.ReplaceAllString(rows[(i+1)*pitch-1], "")
+		values = append(values, fieldValue.FindStringSubmatch(rest)[1])
 	}
-	return values, len(values) == len(fiveFields)
+	return values, true
 }
 
 func findBoxFault(box []string, k take, isTaken bool) string {
@@ -221,12 +221,20 @@ func findRowFault(table []string, title string, k take) string {
 	if said := titleCause.FindStringSubmatch(title); said != nil && strings.Contains(table[0], "cause") && !isSameCause(cells[2], said) {
 		return "the row and the box have different causes"
 	}
-	values := cells[len(cells)-len(fiveFields):]
+	values, lastWidth := cells[len(cells)-len(fiveFields):], len(row)-titles[len(titles)-1].x-1 // a blank ends the row
 	if strings.HasPrefix(values[0], "(") { // the Ready has only fields without a column
 		values = slices.Repeat([]string{"·"}, len(fiveFields))
 	}
 	return firstFault(values, findEntriesFault(values[1], rd.Entries, k.replaced), findMessagesFault(values[2], rd.Messages, rd.PeerResponses()),
-		findEntriesFault(values[3], rd.CommittedEntries, nil), findSnapshotFault(values[4], rd.Snapshot))
+		findEntriesFault(values[3], rd.CommittedEntries, nil), findSnapshotCellFault(values[4], lastWidth, rd.Snapshot))
+}
+
+// findSnapshotCellFault checks a snapshot in the table. It has only its index if its position does not fit in the width.
+func findSnapshotCellFault(text string, width int, s *view.Snapshot) string {
+	if s != nil && len(fmt.Sprint(s.Term, "/", s.Index)) > width {
+		return faultUnless(text == fmt.Sprint(s.Index), "its index is false")
+	}
+	return findSnapshotFault(text, s)
 }
 
 // isSameCause compares a cell, which can be cut, with a match of titleCause. A message keeps its sender.

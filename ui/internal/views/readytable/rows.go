@@ -132,9 +132,13 @@ func (w *writer) readyRow(r readylist.Row) row {
 }
 
 // formatPart returns a field of a Ready, "" if it is empty. A part of a number would be false, so a cut sign replaces a text that
-// does not fit.
+// does not fit. A snapshot keeps its index if only that fits.
 func (w *writer) formatPart(r readylist.Row, part view.ReadyPart, width int) string {
-	return grid.Fit(width, r.Cell(w.notationAt(r.Step), w.Step, part, width).String(), "…")
+	text := r.Cell(w.notationAt(r.Step), w.Step, part, width).String()
+	if part == view.PartSnapshot && text != "" {
+		return grid.Fit(width, text, strconv.FormatUint(r.Ready(w.Step).Snapshot.Index, 10), "…")
+	}
+	return grid.Fit(width, text, "…")
 }
 
 // formatGot returns the last call into raft that has added to a Ready. It begins with a cut sign if earlier ones can have too.
