@@ -53,7 +53,9 @@ func (n Node) lineNotices() []Notice {
 		return nil
 	}
 	at := timing.PlannedCrashes[n.ID]
-	return []Notice{notice(paint.Bad, n.f.F("✗ will crash before %s", at.String()), n.f.F("✗ crash at %s", at.String()), "✗ at "+at.String(), "✗ :"+strconv.Itoa(at.Line))}
+	place := at.String()
+	return []Notice{notice(paint.Bad, n.f.F("✗ will crash before %s", place), n.f.F("✗ crash at %s", place),
+		"✗ at "+place, "✗ "+place, "✗ :"+strconv.Itoa(at.Line))}
 }
 
 // brokenRules returns the notice of a node that breaks rules or has its own loop, and else the zero Notice.
