@@ -18,7 +18,7 @@ import (
 // The presenter switches between two views. Each has a text that the other one does not have.
 var (
 	viewKeys  = []string{"2", "1"}
-	viewTexts = []string{"The Ready loop", "┏"}
+	viewTexts = []string{"The loop · a model", "┏"}
 )
 
 // The benchmarks would wait for ever for a text that the screen has lost.
