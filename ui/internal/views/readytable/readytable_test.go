@@ -93,7 +93,7 @@ func TestEachLineOfATickIsShownFoldedOrCounted(t *testing.T) {
 		for f.TickRow = f.Tick.Before.Step; f.TickRow <= f.At; f.TickRow++ {
 			lines := w.listTick()
 			for height := range len(lines) + 2 {
-				shown, count := fitLines(lines, height)
+				shown, count := fitLines(lines, height, f.TickRow%2 == 0)
 				for _, l := range shown {
 					count += max(len(l.folded), 1)
 				}

@@ -55,7 +55,9 @@ func (p *smallNode) dropRareCalls(l *listing, rows int) {
 		of[view.TriggerSnapshot], p.AnswerReads, of[view.ApplySnapshot], of[view.SaveSnapshot],
 		p.Take, of[view.Publish], of[view.Send], of[view.AppendStorage], of[view.SaveWAL],
 	}
-	l.dropLongRemarks()
+	if p.LessonDetail.HasLoop() {
+		l.dropLongRemarks()
+	}
 	for _, line := range lines {
 		i := l.find(func(r codeRow) bool { return r.line == line })
 		if len(l.rows) <= rows || p.isNeeded(l.rows[i]) {
@@ -76,7 +78,10 @@ func (l *listing) dropLongRemarks() {
 
 // isNeeded reports whether a low pane must keep a call: a fault or a mark is about it, or it has work.
 func (p *smallNode) isNeeded(r codeRow) bool {
+	if r.line == p.Take { // a slide needs its row for the calls
+		return r.isPresent && !p.LessonDetail.HasLoop()
+	}
 	isMarked := r.line != p.AnswerReads && slices.Contains(p.MarkedNames(frame.Stage), readystate.StageOfLine(r.line).String())
-	hasWork := r.line != p.Take && (r.isPresent || r.hasMark && r.state != readystate.Skipped && !r.isFaint)
+	hasWork := r.isPresent || r.hasMark && r.state != readystate.Skipped && !r.isFaint
 	return isMarked || p.hasFault(r) || hasWork
 }
