@@ -237,6 +237,7 @@ func TestLegendOfMessages(t *testing.T) {
 		"a membership change": {toEach(removal, 2), nil, []string{
 			"MsgApp → n2 with 2/5 remove n1, 2/6 x=1",
 			"MsgApp → n2 with remove n1 …",
+			"MsgApp → n2 with 2/5…2/6",
 			"MsgApp → n2",
 			"MsgApp",
 			"…",

@@ -3,6 +3,7 @@ package ready
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -121,5 +122,27 @@ func TestALowBoxNamesTheFieldsThatItLeavesOut(t *testing.T) {
 		g := grid.New(size[0], size[1])
 		Draw(f, g.Canvas())
 		matches(t, g.Render(grid.Plain()), want)
+	}
+}
+
+func TestALowLoopKeepsTheOrderOfItsCalls(t *testing.T) {
+	calls := regexp.MustCompile(`node\.Tick|saveSnapshot|saveWAL|applySnapshot|storage\.Append|send\(|publish\(|answerReads|triggerSnapshot|node\.Advance`)
+	order := strings.Fields("node.Tick saveSnapshot saveWAL applySnapshot storage.Append send( publish( answerReads triggerSnapshot node.Advance")
+	f, seen := eventfulRun(t, ""), map[string]bool{}
+	for f.At = 0; f.At <= f.Newest; f.At++ {
+		frametest.Select(f, max(f.Step(f.At).Node, 1))
+		g := grid.New(39, 7)
+		codepane.DrawSource(f, g.Canvas())
+		text := g.Render(grid.Plain())
+		found := calls.FindAllString(text, -1)
+		if !slices.IsSortedFunc(found, func(a, b string) int { return slices.Index(order, a) - slices.Index(order, b) }) {
+			t.Fatalf("step %d:\n%s", f.At, text)
+		}
+		for _, call := range found {
+			seen[call] = true
+		}
+	}
+	if !seen["node.Tick"] || !seen["saveSnapshot"] || !seen["applySnapshot"] {
+		t.Errorf("the run shows only %v", seen)
 	}
 }

@@ -106,7 +106,7 @@ func TestEachLaneLeadsFromBoxToBox(t *testing.T) {
 			count++
 			for i, cell := range a.Cells {
 				isInLabel := slices.ContainsFunc(labels, func(l label) bool { return l.place.Contains(cell.X, cell.Y) })
-				signs := "─│╭╮╰╯┬┴├┤┼╌╎▶◀▲▼▷◁△▽●✓✗╳≈═║╔╗╚╝╠╣╦╩╬"
+				signs := "─│╭╮╰╯┬┴├┤┼╌╎▶◀▲▼▷◁△▽↑↓●✓✗╳≈═║╔╗╚╝╠╣╦╩╬"
 				if i == len(a.Cells)-1 && !a.isLost() {
 					signs, isInLabel = "▶◀▲▼▷◁△▽", false
 				}

@@ -74,7 +74,7 @@ func TestWhatTheLevelsSay(t *testing.T) {
 		{"a cut link has one cross", numbers, "3", "cut 1->2; cut 2->1", `╳`, `(?s)╳.*╳`},
 		{"also with a lost message", numbers, "3", "cut 1->2; cut 2->1; put x 1; ready 1", `╳`, `(?s)╳.*╳`},
 		{"the offer of the other level is no label", numbers, "4", "settle", `leader`, `simpler`},
-		{"four nodes have no idle link", simple, "4", "settle", `leader`, `[╌╎]`},
+		{"of four nodes, one has its idle links", simple, "4", "settle", `(?s)leader.*╌.*╎`, `n5`},
 		{"four nodes have a cut link", simple, "4", "cut 2->4", `[╌╎]`, ""},
 		{"a full window does not displace match and next", numbers, "4 inflight=1", "put x 1; ready 1; first 1 deliver 1->2", `match +next`, ""},
 		{"an election changes no column", numbers, "4", "campaign 2", `commit match next`, `vote +commit`},

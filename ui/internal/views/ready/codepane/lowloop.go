@@ -11,7 +11,8 @@ import (
 	"raftviz/ui/internal/views/ready/readystate"
 )
 
-// This file chooses the lines of the loop for a pane that is too low for all. They always keep their order.
+// This file chooses the lines of the loop for a pane that is too low for all. The height decides, and no step. A present
+// line without a row takes that of its neighbour, so the lines keep their places and their order.
 
 // readyLines is the number of the lines from the one that takes a Ready to the call of Advance.
 const readyLines = 10
@@ -38,25 +39,41 @@ func (p *smallNode) fitLoop(l *listing, rows int) {
 			l.below = nil
 		}
 	}
-	if present := l.find(isPresent); 0 <= present && present < take {
-		l.top = min(l.top, present)
-		return
-	}
+	all := slices.Clone(l.rows)
 	if len(l.rows)-take > rows {
 		l.rows, l.top = l.rows[take:], 0
 		p.dropRareCalls(l, rows)
 	}
+	if isOnSlide := p.LessonDetail.HasLoop(); !isOnSlide || p.present() != p.Take { // a slide needs its rows for the calls
+		l.showPresent(all)
+	}
+}
+
+// showPresent gives the present one of all rows the place of the last visible row before it, or else of the first one.
+func (l *listing) showPresent(all []codeRow) {
+	present := slices.IndexFunc(all, isPresent)
+	if present < 0 || l.find(isPresent) >= l.top {
+		return
+	}
+	place := l.top
+	for i := l.top; i < len(l.rows); i++ {
+		if slices.ContainsFunc(all[:present], func(r codeRow) bool { return r.line == l.rows[i].line }) {
+			place = i
+		}
+	}
+	if hidden := l.find(isPresent); hidden >= 0 {
+		l.rows[hidden].isPresent = false
+	}
+	l.rows[place] = all[present]
 }
 
 // dropRareCalls removes calls until the loop has so many rows.
 func (p *smallNode) dropRareCalls(l *listing, rows int) {
 	of := p.Stages
-	lines := []nodecode.Line{
-		of[view.TriggerSnapshot], p.AnswerReads, of[view.ApplySnapshot], of[view.SaveSnapshot],
-		p.Take, of[view.Publish], of[view.Send], of[view.AppendStorage], of[view.SaveWAL],
-	}
+	lines := []nodecode.Line{of[view.TriggerSnapshot], p.AnswerReads, of[view.ApplySnapshot], of[view.SaveSnapshot]}
 	if p.LessonDetail.HasLoop() {
 		l.dropLongRemarks()
+		lines = append(lines, p.Take, of[view.Publish], of[view.Send], of[view.AppendStorage], of[view.SaveWAL])
 	}
 	for _, line := range lines {
 		i := l.find(func(r codeRow) bool { return r.line == line })
@@ -76,12 +93,9 @@ func (l *listing) dropLongRemarks() {
 	}
 }
 
-// isNeeded reports whether a low pane must keep a call: a fault or a mark is about it, or it has work.
+// isNeeded reports whether a low pane must keep a call: a fault or a mark is about it, or a lesson shows it at work.
 func (p *smallNode) isNeeded(r codeRow) bool {
-	if r.line == p.Take { // a slide needs its row for the calls
-		return r.isPresent && !p.LessonDetail.HasLoop()
-	}
 	isMarked := r.line != p.AnswerReads && slices.Contains(p.MarkedNames(frame.Stage), readystate.StageOfLine(r.line).String())
-	hasWork := r.isPresent || r.hasMark && r.state != readystate.Skipped && !r.isFaint
-	return isMarked || p.hasFault(r) || hasWork
+	hasWork := r.line != p.Take && (r.isPresent || r.hasMark && r.state != readystate.Skipped && !r.isFaint)
+	return isMarked || p.hasFault(r) || hasWork && p.LessonDetail.HasLoop()
 }
