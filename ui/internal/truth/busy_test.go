@@ -221,8 +221,9 @@ func findRowFault(table []string, title string, k take) string {
 	if said := titleCause.FindStringSubmatch(title); said != nil && strings.Contains(table[0], "cause") && !isSameCause(cells[2], said) {
 		return "the row and the box have different causes"
 	}
-	values, lastWidth := cells[len(cells)-len(fiveFields):], len(row)-titles[len(titles)-1].x-1 // a blank ends the row
-	if strings.HasPrefix(values[0], "(") {                                                      // the Ready has only fields without a column
+	// A blank ends the row.
+	values, lastWidth := cells[len(cells)-len(fiveFields):], len(row)-titles[len(titles)-1].x-1
+	if strings.HasPrefix(values[0], "(") { // the Ready has only fields without a column
 		values = slices.Repeat([]string{"·"}, len(fiveFields))
 	}
 	return firstFault(values, findEntriesFault(values[1], rd.Entries, k.replaced), findMessagesFault(values[2], rd.Messages, rd.PeerResponses()),
