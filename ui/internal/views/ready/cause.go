@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftviz/cluster/explain/readycause"
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -23,14 +24,10 @@ func (v titleMaker) cause(room int) []paint.Piece {
 		return v.causeWithValues(m, isOnly, room)
 	}
 	causes := v.Causes.At(max(v.ReadyAt(), v.Oldest))
-	forms := causes.Line
 	canBeSelected := v.Value != nil
 	isLookedAt := v.Focus == frame.FieldsPane || !canBeSelected && v.Lesson == nil
-	if v.IsOverview() || !isLookedAt {
-		forms = causes.BriefLine
-	}
-	for _, form := range forms(v.ReadyNode(), v.Value, frame.LookBack) {
-		if text := v.Say(form); grid.Width(text) <= room {
+	for _, text := range v.causeForms(causes, v.IsOverview() || !isLookedAt) {
+		if grid.Width(text) <= room {
 			return paint.CellOf(paint.Dim, text)
 		}
 	}
@@ -38,6 +35,21 @@ func (v titleMaker) cause(room int) []paint.Piece {
 		return paint.CellOf(paint.Dim, grid.ClipWords("← "+v.Say(call), room))
 	}
 	return nil
+}
+
+// causeForms names the last call that has filled the Ready, from the longest form on. A brief one has no numbers of steps.
+func (v titleMaker) causeForms(causes readycause.Finder, isBrief bool) []string {
+	type key struct {
+		readyKey
+		isBrief bool
+	}
+	return memo.Get(v.Memo, key{readyKey{v.Step(v.At), v.ReadyNode(), v.Value}, isBrief}, func() []string {
+		forms := causes.Line
+		if isBrief {
+			forms = causes.BriefLine
+		}
+		return say.Each(forms(v.ReadyNode(), v.Value, frame.LookBack), func(form say.Sayer) string { return v.Say(form) })
+	})
 }
 
 // minCauseWidth has room for the name of a message.

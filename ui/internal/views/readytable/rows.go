@@ -12,6 +12,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/memo"
 	"raftviz/ui/internal/pane/plainwords"
 	"raftviz/ui/paint"
 	"raftviz/ui/screen/keyaction"
@@ -75,9 +76,17 @@ func (w *writer) numberTicks(rows []row, stepOf func(i int) int) {
 
 // foldRow returns the row for count Readies with only heartbeats, from first to last.
 func (w *writer) foldRow(first, last readylist.Row, count int) row {
-	text, room := w.Say(first.SayFold(w.Step, last, count)), w.columns[snapshotColumn].x-w.columns[nodeColumn].x
-	withKey := w.F("%s; %s unfolds them", text, w.Key(keyaction.Unfold.Name(), "O"))
-	return row{text: paint.CellOf(paint.Dim, grid.Fit(room, withKey, text)), textColumn: nodeColumn}
+	type key struct {
+		first, last *view.Step
+		count, room int
+		unfolds     string
+	}
+	room, unfolds := w.columns[snapshotColumn].x-w.columns[nodeColumn].x, w.Key(keyaction.Unfold.Name(), "O")
+	text := memo.Get(w.Memo, key{w.Step(first.Step), w.Step(last.Step), count, room, unfolds}, func() []paint.Piece {
+		text := w.Say(first.SayFold(w.Step, last, count))
+		return paint.CellOf(paint.Dim, grid.Fit(room, w.F("%s; %s unfolds them", text, unfolds), text))
+	})
+	return row{text: text, textColumn: nodeColumn}
 }
 
 // rowOf returns the row of a Ready or a fault.

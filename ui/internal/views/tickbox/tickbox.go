@@ -49,12 +49,12 @@ func withChart(f *frame.Frame, chartX, width int) box {
 	b := box{Frame: f, chartX: chartX}
 	b.columns = f.Tick.Chart[max(len(f.Tick.Chart)-width, 0):]
 	b.changesX = b.chartX + width + gap
+	all := make([]paint.Piece, 0, len(f.Tick.Rows)*len(b.columns)) // one allocation for all rows
 	b.signs = say.Each(f.Tick.Rows, func(r ticksummary.Row) []paint.Piece {
-		signs := make([]paint.Piece, len(b.columns))
-		for i := range signs {
-			signs[i] = signOf(&b.columns[i], r.Now.ID)
+		for i := range b.columns {
+			all = append(all, signOf(&b.columns[i], r.Now.ID))
 		}
-		return signs
+		return all[len(all)-len(b.columns):]
 	})
 	return b
 }
