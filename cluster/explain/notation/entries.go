@@ -205,6 +205,9 @@ func (s *summary) withOtherKinds(newest change) (forms []Text) {
 	if isFromStart {
 		add(s.writeChange(newest, true), newest.last == last, false)
 	}
+	if isFromStart && newest.last == last { // "add n4 …" would seem to begin with the change
+		forms = append(forms, join("", writeRange(positionOf(first), positionOf(first)), cutSign, s.writeChange(newest, true)))
+	}
 	return forms
 }
 

@@ -128,6 +128,7 @@ func TestLegendOfEntries(t *testing.T) {
 			"1/1…1/6 with learner n4",
 			"1/1 … x=1, learner n4",
 			"1/1 … learner n4",
+			"1/1…learner n4",
 			"learner n4 …",
 			"change …",
 			"1/1…1/6",

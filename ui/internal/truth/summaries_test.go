@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
@@ -101,6 +102,9 @@ func findEntriesFault(text string, entries, replaced []raftpb.Entry) string {
 	}
 	text, isCut = strings.CutSuffix(text, " …")
 	if rest, isFromStart := strings.CutPrefix(text, rangeOfEntries(entries[:1])+" … "); isFromStart {
+		text, isCut = rest, true
+	}
+	if rest, isFromStart := strings.CutPrefix(text, rangeOfEntries(entries[:1])+"…"); isFromStart && !unicode.IsDigit([]rune(rest)[0]) {
 		text, isCut = rest, true
 	}
 	left, fault := findItemsFault(text, entries)
