@@ -59,7 +59,7 @@ func (n Node) NoCampaign() []string {
 // returns nil for any other node.
 func (n Node) Stall() []string {
 	if left := int(n.FsyncLeft); left > int(n.StalledTicks) {
-		return []string{n.f.F("fsync: %d left", left)}
+		return []string{n.f.F("fsync: %d left", left), n.f.F("fsync: %d", left)}
 	}
 	if n.StalledTicks == 0 {
 		return nil

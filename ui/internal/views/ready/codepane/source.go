@@ -101,7 +101,8 @@ func (v codeView) codeKeys(width int, title []paint.Piece) []paint.Piece {
 		return paint.Beside(width, title, walkpane.Position(v.Frame)...)
 	}
 	var keys [][]paint.Piece
-	for _, key := range [][]paint.Piece{walkpane.WalkKey(v.Frame), v.otherCode(width), v.stages().placesKey(width-len("  V open the call"), title), v.explainKey(), v.changeKey()} {
+	room := width - paint.Width(title) - 9
+	for _, key := range [][]paint.Piece{walkpane.WalkKey(v.Frame), v.otherCode(room), v.stages().placesKey(width-len("  V open the call"), title), v.explainKey(), v.changeKey()} {
 		if key != nil && keys != nil {
 			key = slices.Concat(paint.CellOf(paint.Text, "  "), key)
 		}
@@ -109,7 +110,7 @@ func (v codeView) codeKeys(width int, title []paint.Piece) []paint.Piece {
 			keys = append(keys, key)
 		}
 	}
-	return wholeKeys(keys, width-paint.Width(title)-9)
+	return wholeKeys(keys, room)
 }
 
 // wholeKeys returns the first keys that fit a width.
@@ -172,11 +173,11 @@ func (v codeView) listing(l listing) listing {
 
 // otherCode names the key that switches the code. It returns nil if this needs more than width columns.
 func (v codeView) otherCode(width int) []paint.Piece {
-	other := v.T("open the call")
+	key, long, short := v.Key(keyaction.Source.Name(), "V"), v.T("open the call"), v.T("open call")
 	if v.RealSource {
-		other = v.T("back to the loop")
+		long, short = v.T("back to the loop"), v.T("back")
 	}
-	ps := []paint.Piece{paint.In(paint.Key, v.Key(keyaction.Source.Name(), "V")), paint.Label(" " + other)}
+	ps := []paint.Piece{paint.In(paint.Key, key), paint.Label(" " + grid.Fit(width-grid.Width(key+" "), long, short))}
 	isQuiet := v.IsOverview() && !v.RealSource && v.Focus != frame.SourcePane
 	if v.NoKeys || isQuiet || paint.Width(ps) > width {
 		return nil
