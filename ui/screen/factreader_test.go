@@ -267,7 +267,14 @@ var factReaders = map[string]func(r *viewReader){
 		}
 	},
 	"step in the header": func(r *viewReader) { r.want(r.rows[0], ` step %d `, r.At) },
-	"cause in the title": func(r *viewReader) { r.want(r.title(), `%v from %v`, r.lastDelivery().Type, r.lastDelivery().From) },
+	"cause in the title": func(r *viewReader) {
+		m := r.lastDelivery()
+		name := m.Type.String()
+		if r.HasPlainNames() {
+			name = map[string]string{"MsgApp": "save x=1"}[name]
+		}
+		r.want(r.title(), `(cause:|←) %v from %v`, name, m.From)
+	},
 	"cause in the list": func(r *viewReader) {
 		m := r.lastDelivery()
 		r.want(r.all(), `%v → %v +(MsgAppResp|✓ ok).* arrived`, m.From, m.To)

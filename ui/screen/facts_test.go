@@ -208,7 +208,7 @@ func TestEachLineOfTheTableOfFactsIsChecked(t *testing.T) {
 // factsOfViewTwo has what view 2 tells while n1 has yet to save the put x=1, and the size from which it does.
 var factsOfViewTwo = []struct{ from, pattern string }{
 	{"80x24", `(?s)tick 0 +step \d+ .*leader ★ n1 +term 2`},
-	{"80x24", `tick Ready .*HardState .*Entries .*Messages .*Committed.*Snap.*\n(.* n\d #\d.*\n){9}`},
+	{"80x24", `tick +Ready .*HardState .*Entries .*Messages .*Committed.*Snap.*\n(.* n\d #\d.*\n){9}`},
 	{"80x24", `Ready #6 of n1 ─+ cause: put x=1`},
 	{"80x24", `n3 #2 .*term 2 vote n1 .*VoteResp → n1`},
 	{"80x24", `n1 #4 .*commit 4 .*App → n2.* 2/4`},

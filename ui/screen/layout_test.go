@@ -25,17 +25,23 @@ func placesOnScreen(f *frame.Frame, w, h int) frame.Layout {
 	if l.Ring.Nodes > 0 && l.Aside.Empty() { // the loop lends its rectangle to the timers
 		l.Aside, l.Panes[frame.SourcePane] = l.Panes[frame.SourcePane], grid.Rect{}
 	}
-	switch {
-	case l.Aside.Empty():
-		if l.Panes[frame.StagesPane].Y != l.Foot.Y { // in the lower border, they take no row
-			l.Panes[frame.FieldsPane].H += l.Panes[frame.StagesPane].H
-		}
-		l.Panes[frame.StagesPane] = grid.Rect{}
-	case f.Tick != nil:
-		l.Aside, l.Panes[frame.FieldsPane] = l.Panes[frame.FieldsPane], l.Aside
+	if l.HasReadyAside {
+		l.Aside, l.Panes[frame.FieldsPane], l.HasReadyAside = l.Panes[frame.FieldsPane], l.Aside, false
 	}
+	if l.Panes[frame.StagesPane].Y != l.Foot.Y { // in the lower border, they take no row
+		l.Panes[frame.FieldsPane].H += l.Panes[frame.StagesPane].H
+	}
+	l.Panes[frame.StagesPane] = grid.Rect{}
 	return l
 }
+
+// hasSamePlaces compares two layouts without the fields that say what a place shows.
+func hasSamePlaces(a, b frame.Layout) bool {
+	places := func(l frame.Layout) string { return contentFields.ReplaceAllString(fmt.Sprintf("%+v", l), "") }
+	return a == b || places(a) == places(b)
+}
+
+var contentFields = regexp.MustCompile(`(hasStagesInFoot|tickTable):\w+`)
 
 func TestNoPaneMovesWhileTheInputsOfTheLayoutStay(t *testing.T) {
 	sizes := [][2]int{{80, 24}, {100, 40}, {120, 30}, {120, 35}, {160, 45}}
@@ -51,7 +57,7 @@ func TestNoPaneMovesWhileTheInputsOfTheLayoutStay(t *testing.T) {
 				f := s.M.Frame()
 				for _, size := range sizes {
 					inputs, now := fmt.Sprint(name, size, len(f.Nodes())), placesOnScreen(f, size[0], size[1])
-					if before, ok := seen[inputs]; ok && before != now {
+					if before, ok := seen[inputs]; ok && !hasSamePlaces(before, now) {
 						t.Fatalf("seed %d, %s: %q has changed\n%+v to\n%+v", seed, inputs, after, before, now)
 					}
 					seen[inputs] = now
@@ -76,10 +82,10 @@ func TestNoPaneMovesWhileTheInputsOfTheLayoutStay(t *testing.T) {
 
 func TestATickKeepsTheLoopTheReadyAndTheTable(t *testing.T) {
 	s := open(t, 120, 35)
-	for _, key := range []string{".", " "} {
-		s.Press(key)
-		s.Shows("a model", "CommittedEntries", "▁▄▇ timer")
-	}
+	s.Press(".")
+	s.Shows("a model", "CommittedEntries", "── Tick 0–1", "timers n1 ▁▂")
+	s.Press(" ")
+	s.Shows("a model", "CommittedEntries", "▁▄▇ timer")
 	s.Resize(80, 24)
 	s.Press("2", ".")
 	s.Shows("── Ready #", "2 the loop")

@@ -43,7 +43,7 @@ func TestAStopNamesTheCallAndEachWatchThatHasChanged(t *testing.T) {
 func TestEnterOnANodeSaysWhyItHasNoReadyNoCommitAndAnotherNext(t *testing.T) {
 	s := openToTick(t, "cluster nodes=5 seed=1", "settle", "campaign 1", "settle", "put x 1", "settle 1", "settle 2", "deliver 2->1")
 	const reason = "2/7 is acknowledged only by n1, n2"
-	s.Shows("this step has led to no Ready", reason)
+	s.Shows("this step has led to no Ready", "2/7 is acknowledged only by ", " n1, n2, and needs 3 of 5 voters")
 	s.Lacks("Ready #")
 	s.Resize(120, 35)
 	s.Press("enter")

@@ -89,7 +89,7 @@ func TestALiveClusterRunsUntilItIsPaused(t *testing.T) {
 	fl.Press("S")
 	fl.WaitFor("y=2 is committed")
 	fl.Press("T", "S")
-	fl.WaitFor("sent heartbeats")
+	fl.WaitFor("A heartbeat of n2 has reset the election timer")
 	fl.Press(":put z 3", "enter", ".")
 	fl.WaitFor("n2 has committed its log up to")
 	m := fl.quitLive()

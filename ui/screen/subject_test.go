@@ -100,6 +100,9 @@ func (a *agreement) agreesAfterRandomKeys(s *screen, seed uint64, presses int) {
 		}
 	}
 	u.Press("1")
+	if u.M.Layout().Panes[frame.FieldsPane].Empty() && u.M.HasLesson() { // the ring of this page has no Ready, but its row has
+		u.Press("1")
+	}
 	for range presses {
 		keys, played, before := subjectKeys[u.IntN(len(subjectKeys))], u.M.Player.On(), u.M.Frame().ReadyNode()
 		awaitsReady := slices.ContainsFunc(u.M.Viewer.View().Nodes, func(n *view.Node) bool { return n.ReadyWaiting })

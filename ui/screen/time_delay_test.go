@@ -57,8 +57,9 @@ func TestTickByTickHasOneCandidateInEachElection(t *testing.T) {
 		}
 		s.pressTimes(4, ".")
 		s.hasFrameOn(candidate)
-		s.Shows("c crash " + candidate.String())
+		s.Shows("c crash")
 		s.Press("c")
+		s.Shows(candidate.String() + " ✗ crashed")
 	}
 }
 

@@ -56,7 +56,7 @@ func TestAKeyOpensTheCallOfTheMarkedLine(t *testing.T) {
 	s.Press("V")
 	s.Shows("send(rd.Messages)")
 	s.Press("V", "esc")
-	s.Shows("send(rd.Messages)", "V open the call")
+	s.Shows("send(rd.Messages)", "V open call")
 	s.Press("V", "1", "V")
 	s.Shows("func send(")
 }

@@ -153,7 +153,7 @@ func TestEachEntryOfALongReadyCanBeReached(t *testing.T) {
 	s.Press("enter")
 	s.Shows("[2] Term:2 Index:7")
 	s.Press("pgdown", "pgdown")
-	s.Shows("▸   [21…9998] folded")
+	s.Shows("▸   Entries[21…9998] folded")
 	s.Press("enter", "down", "enter")
 	s.Shows("Entries[22] of Ready", "27")
 }

@@ -74,10 +74,10 @@ func TestWithoutNumbersThereIsNoCodeAt120x35(t *testing.T) {
 	s.Resize(120, 35)
 	s.Do("put x 1", "next")
 	s.Press("#") // from the row, it shows the ring with numbers
-	s.Shows("node.Advance()", " progress ─")
+	s.Shows("node.Advance()", "next  progress ─")
 	s.Press("#")
 	s.Shows("── Timers", "CommittedEntries")
-	s.Lacks("node.Advance()", " progress ─")
+	s.Lacks("node.Advance()", "next  progress ─")
 }
 
 func TestAConfigurationKeepsItsOwnUseOfTheKeyForNumbers(t *testing.T) {

@@ -35,7 +35,9 @@ func TestTheChartNamesASlowDiskAndAClock(t *testing.T) {
 	t.Parallel()
 	s := open(t, 120, 40, "cluster", "settle", "campaign 1", "settle", "slow-disk 1 5", "clock 2 50%", "put x 1", "settle")
 	s.Press(".", ".", ".")
-	s.Shows("≈≈≈", "≈ slow disk", "fsync: 2 left", "clock 50%")
+	s.Shows("★≈≈≈ ── fsync: 2  ", "slow disk: 5 ticks", "fsync: 2 left", "clock 50% · timer")
+	s.Press(" ") // the whole chart has a legend
+	s.Shows("≈≈≈", "≈ slow disk", "clock 50%")
 }
 
 func TestKeysReachTheLimitsAndLeaseReads(t *testing.T) {
