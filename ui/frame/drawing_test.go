@@ -2,6 +2,8 @@ package frame
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 
@@ -29,9 +31,13 @@ func drawLayout(s Screen) string {
 		rename("nodes", "ring")
 		delete(rects, "messages")
 	}
+	if timeline := rects["timeline"]; !timeline.Empty() && timeline.Y == l.Header.Y { // it is the first part of that row
+		delete(rects, "header")
+	}
 	const plain, line = 0, 1
 	g := grid.New(s.W, s.H)
-	for name, r := range rects {
+	for _, name := range slices.Sorted(maps.Keys(rects)) {
+		r := rects[name]
 		g.Canvas().Sub(r).Text(1, 0, plain, fmt.Sprintf("%s %d×%d", name, r.W, r.H))
 	}
 	g.Canvas().Frames(line, say.Each(l.Panels(), func(p Panel) grid.Rect { return p.Rect })...)
