@@ -64,7 +64,9 @@ func (l *listing) showPresent(all []codeRow) {
 	if hidden := l.find(isPresent); hidden >= 0 {
 		l.rows[hidden].isPresent = false
 	}
+	tabs := strings.Repeat("\t", indentation(l.rows[place].text)/levelWidth) // another indentation could move the other rows
 	l.rows[place] = all[present]
+	l.rows[place].text = tabs + strings.TrimLeft(all[present].text, "\t")
 }
 
 // dropRareCalls removes calls until the loop has so many rows.
