@@ -101,7 +101,7 @@ func (w *writer) nameTicks() string {
 	case w.columns[tickColumn].width > 0:
 		return w.F("up to tick %d", tick)
 	case w.Tick.Phase == ticksummary.Between:
-		return w.F("after tick %d", tick)
+		return w.F("tick %d, later", tick)
 	case len(rows) > 0 && w.clockOf(rows[0].Step) < tick:
 		return w.F("tick %d–%d", w.clockOf(rows[0].Step), tick)
 	}
