@@ -133,7 +133,7 @@ func TestALargeScreenSaysWhatATickHasDoneToEachNode(t *testing.T) {
 		for s.M.Viewer.View().Leader() == 0 {
 			s.Press(".")
 		}
-		s.Shows("── Timers · ", "→0 by MsgVote")
+		s.Shows("── Timers · ", "→0 ← MsgVote")
 		s.Press(slices.Repeat([]string{"up"}, 40)...)
 		s.Shows("timeout: follower→candidate", "MsgVote ← n", "vote n")
 	}

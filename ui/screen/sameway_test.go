@@ -74,6 +74,10 @@ func TestTheKeyOpensTheHighlightedRowOfATick(t *testing.T) {
 		s.Resize(120, 35)
 		s.Press("1", ".")
 		s.Press([][]string{nil, {"down"}, {"up"}, {"tab"}}[tick%4]...)
+		if tick == 11 { // only n2 has a Ready in the tick, and the highlight is the Ready in the box
+			s.Lacks("│▸")
+			s.Press("tab", "tab")
+		}
 		found := highlighted.FindStringSubmatch(ansi.Strip(s.M.View()))
 		if found == nil {
 			t.Fatalf("no row is highlighted:\n%s", s.M.View())

@@ -285,7 +285,7 @@ func TestTheRingNamesTheNewestDifferenceWhole(t *testing.T) {
 	s := openLed(t, "nodes=5")
 	s.M.Viewer.SetRing(true)
 	s.Do("isolate 1", "change ~2", "settle", "add 6", "until 6 in node(3).voters")
-	hasInOrder(t, s.M.View(), " +3  commit", "n6: voter for n2 n3 n5, not for n1 n4")
+	hasInOrder(t, s.M.View(), " 3 more notes  commit", "n6: voter for n2 n3 n5, not for n1 n4")
 	s.Resize(170, 45)
 	hasInOrder(t, s.M.View(), "n6 is a voter for n2 n3 n5, not yet for n1 n4", "n2 is still a voter for n1, not for n2…n5")
 }
