@@ -211,6 +211,7 @@ func lanePaneChecks() checks {
 	})
 	return checks{
 		"stalled for %d more ticks": stalled, "stalled: %d": stalled,
+		"down": fact(func(s *statement) bool { return s.v.Node(s.id).Down() }),
 		"idle": prediction(func(s *statement) bool {
 			// A refused command leaves the branch as it is, so all lanes can try the same one.
 			b := remember(s.moment, "idle lanes", s.branch)

@@ -88,8 +88,12 @@ func indent(width int) int {
 
 // lane returns a lane of the node for a pane of that width. An idle lane has its stages of the shown Ready.
 func (v stageView) lane(which view.Lane, width int) *lane {
-	l := &lane{Lane: which, queue: v.Owner.Threads.Responses}
-	if which != view.RaftLane {
+	l := &lane{Lane: which}
+	switch {
+	case v.Owner.Threads == nil: // the queues are lost with the process
+	case which == view.RaftLane:
+		l.queue = v.Owner.Threads.Responses
+	default:
 		l.queue = say.Each(v.Owner.Threads.Thread(which).Queue, func(rd *view.Ready) view.Responses { return view.Responses{Lane: which, Ready: rd} })
 	}
 	if l.rd, _ = v.Owner.Work(which); l.rd == nil {
@@ -138,10 +142,22 @@ func (v stageView) laneState(l *lane, room int, withStage bool) []paint.Piece {
 		queue = fmt.Sprintf("#%d", rd.Number)
 	case l.Lane == view.RaftLane && v.Owner.ReadyWaiting:
 		return paint.CellOf(paint.Accent, "○ Ready")
+	case v.Owner.Down():
+		return paint.Fitting(room, paint.CellOf(paint.Faint, v.T("down")), v.lostStage(l, withStage))
 	default:
 		return paint.CellOf(paint.Faint, v.T("idle"))
 	}
 	return paint.Fitting(room, append([]paint.Piece{paint.In(paint.Accent, queue)}, stall...), stage)
+}
+
+// lostStage returns the first stage of a lane that a crash has prevented, nil for none or if it is not wanted.
+func (v stageView) lostStage(l *lane, isWanted bool) []paint.Piece {
+	for _, p := range l.stages {
+		if isWanted && v.StateOf(p.Stage) == readystate.Lost {
+			return paint.CellOf(paint.Bad, " "+readystate.Looks[readystate.Lost].Glyph+" "+p.Stage.String())
+		}
+	}
+	return nil
 }
 
 // queueNumbers returns the numbers of the Readies in a queue, each with a blank behind it. If they do not fit, it leaves out

@@ -89,8 +89,10 @@ func HardBefore(n *view.Node) *view.Disk {
 	return n.Disk
 }
 
-// HasLanes reports whether the node runs with AsyncStorageWrites.
-func (v *Shown) HasLanes() bool { return v.Owner != nil && v.Owner.Threads != nil }
+// HasLanes reports whether the node runs with AsyncStorageWrites, or will when it is up again.
+func (v *Shown) HasLanes() bool {
+	return v.Owner != nil && (v.Owner.Threads != nil || v.Settings.Async && !v.Owner.Up)
+}
 
 // GroupsOf groups messages by type and receiver.
 func GroupsOf(messages []*view.Message) []view.MessageGroup {
