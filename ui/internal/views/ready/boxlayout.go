@@ -169,19 +169,33 @@ func sharedRow(c cell) []slot {
 	return []slot{place(view.PartSoftState, c.name, reads-1), place(view.PartReadStates, reads, sync-1), place(view.PartMustSync, sync, c.end)}
 }
 
-// pairs is place for a wide box that is too low for its fields. It has two in each row, and no arrows.
+// pairs is place for a wide box that is too low for its fields. It has two in each row, and no arrows. The Messages have the
+// longest values, so they share their row with the Snapshot, which needs only its position.
 func (p boxPlan) pairs(width, height int) [][]slot {
-	middle := width/2 - 2 // the right fields have the longer names and values
-	left := cell{verb: firstColumn, name: firstColumn + verbWidth, end: middle - 1}
-	right := cell{verb: middle, name: middle + verbWidth, end: width - 1}
-	left.value, right.value = left.name+len("HardState "), right.name+len("Messages ")
-	others := p.byPriority()
-	rows := [][]slot{
-		{{view.PartHardState, left}, {view.PartMessages, right}},
-		{{view.PartEntries, left}, {view.PartCommittedEntries, right}},
-		{{view.PartSnapshot, left}, {others[0], right}},
+	const pairRows = 3
+	// The Snapshot begins in column afterMessages. The other right fields do so too if they then have rightWidth columns.
+	const afterMessages, rightWidth, snapshotWidth = 54, 46, len("save+apply Snapshot 2/15")
+	left := func(end int) cell {
+		name := firstColumn + len("save ")
+		return cell{verb: firstColumn, name: name, value: name + len("HardState "), end: end - 1}
 	}
-	rows = append(rows, ownRows(wholeRow(width), others[1:])...)
+	right := func(x, end int) cell {
+		return cell{verb: x, name: x + verbWidth, value: x + verbWidth + len("Messages "), end: end}
+	}
+	middle := max(width/2, min(afterMessages, width-rightWidth))
+	last, others := max(middle, min(afterMessages, width-snapshotWidth)), p.byPriority()
+	switch count := len(others); {
+	case height < pairRows:
+		others = []view.ReadyPart{view.PartMessages}
+	case height >= pairRows+count-1: // all have room, so the named ones get whole rows
+		others = slices.Concat(others[count-1:], others[:count-1])
+	}
+	rows := [][]slot{
+		{{view.PartHardState, left(middle)}, {others[0], right(middle, width-1)}},
+		{{view.PartEntries, left(middle)}, {view.PartCommittedEntries, right(middle, width-1)}},
+		{{view.PartMessages, left(last)}, {view.PartSnapshot, right(last, width)}},
+	}
+	rows = append(rows, ownRows(left(width), others[1:])...)
 	return rows[:min(len(rows), max(height, 0))]
 }
 

@@ -27,6 +27,9 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 		body := c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1})
 		t.hidden = newBox(v, body.H()).draw(f, body)
 	}
+	if f.HasExact() { // the pane below has all fields
+		t.hidden = nil
+	}
 	t.draw(f, c)
 }
 
