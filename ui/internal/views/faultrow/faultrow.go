@@ -23,12 +23,33 @@ func hasCrashed(n *view.Node) bool { return n.Down() && !n.Removed }
 // HasCut reports whether the network has a partition or a cut link.
 func HasCut(v *view.View) bool { return v.Links != nil && len(v.Links.Groups)+len(v.Links.Cut) > 0 }
 
+// wording says which parts of the row have words.
+type wording int
+
+const (
+	allWords wording = iota
+	// markedWords leaves them only to the nodes at which the lesson points.
+	markedWords
+	noWords
+)
+
+// fit returns the longest form of the row that has room, or else the shortest one.
+func fit(f *frame.Frame, room int) (pieces []paint.Piece) {
+	for words := range noWords + 1 {
+		pieces = format(f, words)
+		if paint.Width(pieces) <= room {
+			break
+		}
+	}
+	return pieces
+}
+
+// Width returns the columns that the row needs if it can have so many. It is more only if the row does not fit.
+func Width(f *frame.Frame, room int) int { return paint.Width(fit(f, room)) }
+
 // Draw draws the row in the middle of a canvas.
 func Draw(f *frame.Frame, c grid.Canvas) {
-	pieces := format(f, true)
-	if paint.Width(pieces) > c.W() {
-		pieces = format(f, false)
-	}
+	pieces := fit(f, c.W())
 	x := max(c.W()-paint.Width(pieces), 0) / 2
 	paint.Write(c, x, 0, c.W(), pieces...)
 	for _, n := range f.Nodes() {
@@ -40,14 +61,14 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 }
 
 // Fits reports whether a row of that width has all faults.
-func Fits(f *frame.Frame, width int) bool { return paint.Width(format(f, false)) <= width }
+func Fits(f *frame.Frame, width int) bool { return Width(f, width) <= width }
 
 // format returns the sides of the network with walls between them, and then the links that are cut within a side.
-func format(f *frame.Frame, hasWords bool) (pieces []paint.Piece) {
+func format(f *frame.Frame, words wording) (pieces []paint.Piece) {
 	nodes, links, members := f.Nodes(), f.View().Links, nodestate.MembersOf(f)
 	add := func(p paint.Piece) { pieces = append(pieces, paint.In(p.Style, " "+p.Text+" "), paint.Plain(" ")) }
 	wall := paint.In(paint.Filled(paint.Bad), "┃")
-	if hasWords {
+	if words == allWords {
 		wall.Text = "┃ " + f.T("partition") + " ┃"
 	}
 	sides, sideOf := traffic.SidesOf(links, nodes), map[view.NodeID]int{}
@@ -61,7 +82,7 @@ func format(f *frame.Frame, hasWords bool) (pieces []paint.Piece) {
 		for i, n := range nodes {
 			if sides[i] == side && (n.Up || !n.Removed) {
 				sideOf[n.ID] = side
-				add(formatNode(f, n, members.StateOf(n), hasWords))
+				add(formatNode(f, n, members.StateOf(n), words))
 			}
 		}
 	}
@@ -115,7 +136,7 @@ func formatCuts(f *frame.Frame, sideOf map[view.NodeID]int) (cuts []string) {
 
 // formatNode returns the name of a node, and its state unless it only follows. A node at which the lesson points always has its
 // state, and after a crash also the commit index on its disk.
-func formatNode(f *frame.Frame, n *view.Node, state paint.State, hasWords bool) paint.Piece {
+func formatNode(f *frame.Frame, n *view.Node, state paint.State, words wording) paint.Piece {
 	style, isNotable := nodestate.FilledRole(state)
 	if hasCrashed(n) {
 		style, isNotable = paint.Filled(paint.Bad), true
@@ -128,6 +149,7 @@ func formatNode(f *frame.Frame, n *view.Node, state paint.State, hasWords bool) 
 		return paint.In(style, f.Node(n.ID))
 	}
 	text := f.Node(n.ID) + " " + state.Glyph
+	hasWords := words == allWords || words == markedWords && isMarked
 	if hasWords {
 		text += " " + state.Words(f.Language)[0]
 	}
