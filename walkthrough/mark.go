@@ -32,6 +32,9 @@ var markKinds = map[string]bool{
 	"message": false, "field": false, "stage": false, "key": false, "get": false, "name": false,
 }
 
+// Term returns the term of a mark such as entry/2/5. It is 0 if the mark has none.
+func (m Mark) Term() uint64 { return m.term }
+
 func (m Mark) String() string {
 	address := markScheme + m.Kind + "/" + m.Name
 	if m.filters != "" {

@@ -238,7 +238,7 @@ func (p ringPicture) hasTrueTags(n *view.Node) bool {
 	})
 }
 
-var ringVoters = regexp.MustCompile(`on (n\d+): (?:old voters (` + ringNodes + `), new|voters) (` + ringNodes + `)(?:, learners (` + ringNodes + `))?(?:  |, q)`)
+var ringVoters = regexp.MustCompile(`on (n\d+): (?:old (?:voters )?(` + ringNodes + `), new|voters) (` + ringNodes + `)(?:, learners (` + ringNodes + `))?(?:  |, q)`)
 
 var ringJoint = regexp.MustCompile(`on (n\d+): joint, new voters (` + ringNodes + `)(?:  |\n)`)
 

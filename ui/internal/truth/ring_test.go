@@ -78,7 +78,7 @@ func ringChecks() checks {
 		"client", "client waits", "client at %v", "waits for %s", "%d waiting", "no answer yet for %s", "has its answer: %s",
 		"%s paused", "leader", "not active", "numbers", "simpler", "beat", "%v of %d (new)", "timed out", "timed out, new %d", "stale", "none", "%s waits",
 		"%v's progress", "not saved", "unsaved", "%d unsaved", "last %d not saved", "index %s not saved", "save", "it is final",
-		"joint, new voters %s", "on %v: ", "voters %s", "learners %s", "old voters %s, new %s")
+		"joint, new voters %s", "on %v: ", "voters %s", "learners %s", "old voters %s, new %s", "old %s, new %s")
 	linkFaults := linkFaultChecks()
 	delete(linkFaults, "network")
 	delete(linkFaults, "all others") // only the view of the messages has these texts

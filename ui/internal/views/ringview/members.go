@@ -3,6 +3,7 @@ package ringview
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -146,7 +147,8 @@ func (w noteWriter) formatVoters(n *view.Node) paint.Piece {
 	if c.Joint() {
 		both := func(old string) string { return owner + w.F("old voters %s, new %s", old, w.formatNodes(c.Voters)) }
 		onlyNew := owner + w.F("joint, new voters %s", w.formatNodes(c.Voters))
-		text := grid.Fit(w.width, both(w.formatNodes(c.Outgoing)), both(w.notation.Nodes(c.Outgoing, true)), "")
+		old := w.notation.Nodes(c.Outgoing, true)
+		text := grid.Fit(w.width, both(w.formatNodes(c.Outgoing)), both(old), owner+w.F("old %s, new %s", old, w.formatNodes(c.Voters)), "")
 		return paint.In(paint.Warn, cmp.Or(text, onlyNew))
 	}
 	text := owner + w.F("voters %s", w.formatNodes(c.Voters))
@@ -156,16 +158,30 @@ func (w noteWriter) formatVoters(n *view.Node) paint.Piece {
 	return paint.Plain(text)
 }
 
+// formatMarkedVoters is formatVoters, with the quorum if memberNotes has that.
+func (w noteWriter) formatMarkedVoters(n *view.Node) paint.Piece {
+	voters := w.formatVoters(n)
+	for _, other := range w.memberNotes() {
+		if strings.HasPrefix(other.Text, voters.Text) {
+			return other
+		}
+	}
+	return voters
+}
+
 // findMarkedVoters returns a note for each mark of a configuration or a snapshot.
 func (w noteWriter) findMarkedVoters() (notes []note) {
 	for _, m := range w.marksOf("configuration") {
 		if n := w.View().Node(view.NodeID(m.Number)); n != nil && n.Up {
-			notes = append(notes, note{[]paint.Piece{w.formatVoters(n)}, frame.Item{Kind: frame.Configuration, Node: n.ID}})
+			notes = append(notes, note{[]paint.Piece{w.formatMarkedVoters(n)}, frame.Item{Kind: frame.Configuration, Node: n.ID}})
 		}
 	}
 	for _, m := range w.marksOf("snapshot") {
 		if n := w.findAtSnapshot(view.NodeID(m.Number)); n != nil {
-			text := w.F("%v's snapshot at %d: voters %s", n.ID, n.Disk.Snapshot, w.NodeList(n.Config.Voters, " "))
+			with := func(voters string) string {
+				return w.F("%v's snapshot at %d: voters %s", n.ID, n.Disk.Snapshot, voters)
+			}
+			text := grid.Fit(w.width, with(w.NodeList(n.Config.Voters, " ")), with(w.notation.Nodes(n.Config.Voters, true)))
 			notes = append(notes, note{paint.CellOf(paint.Text, text), frame.Item{Kind: frame.Configuration, Node: n.ID, Name: m.Kind}})
 		}
 	}

@@ -2,6 +2,7 @@ package ringview
 
 import (
 	"slices"
+	"strings"
 
 	"raftviz/cluster/explain/notation"
 	"raftviz/cluster/view"
@@ -78,6 +79,8 @@ type page struct {
 	markedKey int
 	// hasLongPairs is set if the page begins with a pair in a store that a narrow column cannot show.
 	hasLongPairs bool
+	// asksAboutLogs is set if the page asks for a Ready, and its question is not about a vote.
+	asksAboutLogs bool
 }
 
 func pageOf(f *frame.Frame) (p page) {
@@ -90,8 +93,7 @@ func pageOf(f *frame.Frame) (p page) {
 		texts = append(texts, l.Step.Marks(false), l.Step.Marks(true))
 	}
 	for _, marks := range texts {
-		indexes := slices.Sorted(slices.Values(mode{marks: marks}.markedIndexes()))
-		p.marksEntries = p.marksEntries || len(slices.Compact(indexes)) > 1
+		p.marksEntries = p.marksEntries || mode{marks: marks}.marksSeveralEntries()
 		for _, mark := range marks {
 			switch mark.Kind {
 			case "request", "get", "configuration", "snapshot":
@@ -104,7 +106,19 @@ func pageOf(f *frame.Frame) (p page) {
 		}
 	}
 	p.hasLongPairs = slices.ContainsFunc(f.Step(min(max(l.Since, f.Oldest), f.Newest)).View.Nodes, hasLongPair)
+	if l.AsksForReady && l.Step.Question != nil {
+		p.asksAboutLogs = !isAboutVotes(l.Step.Question)
+	}
 	return p
+}
+
+// isAboutVotes reports whether a question, or the condition of one of its options, has the word.
+func isAboutVotes(q *walkthrough.Question) bool {
+	text := walkthrough.Block{Spans: q.Text}.String()
+	for _, o := range q.Options {
+		text += o.Right
+	}
+	return strings.Contains(strings.ToLower(text), "vote")
 }
 
 // hasLongPair reports whether the first pair of a store is wider than a narrow column.

@@ -46,6 +46,9 @@ func (r *ruler) indexesOfQuestion() (indexes []uint64) {
 		if m.To == n.ID {
 			indexes = append(indexes, m.Index)
 		}
+		if entries := m.LogEntries(); m.To == n.ID && len(entries) > 0 {
+			indexes = append(indexes, entries[0].Index)
+		}
 	}
 	return append(indexes, n.Log.Last())
 }
