@@ -57,9 +57,9 @@ func TestThePracticeShowsItsFactsAndThenTheReady(t *testing.T) {
 		facts, ready []string
 	}{
 		{"practice-elections", 6, []string{"9 of 14"}, []string{"no Ready"}},
-		{"practice-elections", 13, []string{"n2   [1-2][2/3]"}, []string{"MsgVoteResp → n1 ✗ rejected"}},
+		{"practice-elections", 13, []string{"n2   […1/2][2/3]  ·    none"}, []string{"MsgVoteResp → n1 ✗ rejected"}},
 		{"practice-replication", 3, []string{"knows no leader yet", "commit index 0"}, []string{"MsgAppResp → n1 ✗ hint 1/2"}},
-		{"practice-replication", 11, []string{"[2/3][2/4][2/5]"}, []string{"3/4, replaces 2/4…2/5"}},
+		{"practice-replication", 11, []string{"[2/3][2/4][2/5]", "▐3/4▌"}, []string{"3/4, replaces 2/4…2/5"}},
 		{"practice-replication", 12, []string{"[2/4][3/5]"}, []string{"[2/4][3/5]", "MsgApp → n2 with 3/5"}},
 	} {
 		s := openInCourse(t, tt.lesson)

@@ -16,7 +16,7 @@ var exceptionsByReason = map[string]map[string]string{
 		"crash 6": "2/7", "figure8 5": "4/8", "reads 7": "3/9", "replication 2": "2/4", "replication 3": "2/5",
 	},
 	"is about to be called": {
-		"election 2": "Tick", "snapshot 2": "publish trigger-snapshot",
+		"snapshot 2": "publish trigger-snapshot",
 	},
 	"is a setting, and the picture has its result": {
 		"crash 7": "Config.Applied", "crash 7 after": "Config.Applied",

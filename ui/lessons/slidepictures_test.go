@@ -58,6 +58,14 @@ func TestASlideHasThePictureOfItsText(t *testing.T) {
 		{"a timer that has not run out", "election", 3, after, []string{"15 of 16"}, []string{"▰▰▰▰▰"}},
 		{"no alert above a summary", "crash", 13, after, []string{"What you have learnt"}, []string{"breach"}},
 		{"a marked key of a long store", "snapshot", 11, after, []string{"… l=12"}, nil},
+		{"the marked progress", "replication", 5, after, []string{"inflight 3"}, nil},
+		{"the writes in a conflict", "figure8", 3, after, []string{"2/7 x=milk", "3/7 x=tea"}, nil},
+		{"a write beside no-op entries", "figure8", 7, after, []string{"2/7 x=milk"}, nil},
+		{"two quorums", "members", 9, after, []string{"quorum 2 of 3", "quorum 3 of 5"}, nil},
+		{"both halves of a joint configuration", "members", 10, after, []string{"old n1…n3, new n1 n2 n4 n5"}, nil},
+		{"all voters of a snapshot", "confstate", 9, after, []string{"snapshot at 12: voters n1…n4"}, nil},
+		{"a panic", "crash", 12, after, []string{"tocommit(6) is out of range", "[lastIndex(4)]"}, nil},
+		{"a change beside a newer entry", "practice-restarts", 5, after, []string{"[2/5"}, nil},
 		{"no unexplained tag", "ready", 9, before, []string{"MsgSnap"}, []string{"no campaign"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -64,7 +64,7 @@ func TestMarkedWordsAndTheirItemAreHighlightedTogether(t *testing.T) {
 		{"view=ring", "node/2", "n2"},
 		{"view=ring", "message/MsgApp", "MsgApp 2/6 x=1"},
 		{"view=ring", "message/MsgVote", "MsgVote"},
-		{"view=ring", "entry/4", "4 2/4 no-op"},
+		{"view=ring", "entry/4", "2/4 2/4 2/4"},
 		{"view=ring", "key/k", "k=0"},
 		{"view=ring", "request/1", "put k=0"},
 		{"view=space-time", "message/MsgApp?is=flying,arrived", "App"},
@@ -130,7 +130,7 @@ func TestAMarkChangesNoCellOutsideItsItemAndItsWords(t *testing.T) {
 func TestAMarkedEntryMarksItsJointQuorum(t *testing.T) {
 	s := openLesson(t, marked("view=ring", "change +4 -3 explicit\nrun 3\n", "[It](raft:entry/7)."))
 	s.Press(" ")
-	if got := highlighted(s.M); !strings.Contains(got, "old voters") || !strings.Contains(got, "new voters") {
+	if got := highlighted(s.M); !strings.Contains(got, "entry 2/7 old ■□, new ■□") {
 		t.Errorf("highlighted is %q on\n%s", got, s.M.View())
 	}
 }

@@ -1,6 +1,7 @@
 package pictures
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
@@ -61,7 +62,9 @@ func TestAWorksheetLeavesTheReadyOfAPracticeQuestionOpen(t *testing.T) {
 		t.Fatal(err)
 	}
 	for i, picture := range pictures[1:] {
-		if strings.Contains(picture, "nothing") || !strings.Contains(picture, "CommittedEntries?") {
+		words := strings.Fields(regexp.MustCompile(`<[^>]*>`).ReplaceAllString(picture, " "))
+		picture = strings.ReplaceAll(strings.Join(words, " "), "nothing in flight", "")
+		if strings.Contains(picture, "nothing") || !strings.Contains(picture, "CommittedEntries ?") {
 			t.Errorf("step %d does not ask for the fields of the Ready", i+2)
 		}
 	}
