@@ -3,6 +3,7 @@ package screen
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -173,4 +174,46 @@ func TestTheAdviceForANodeThatLagsLetsItCatchUp(t *testing.T) {
 	s.Enter("why 1")
 	s.Press("enter", "enter")
 	s.Do("expect node(1).last == 7")
+}
+
+func TestTheBoxHasTheHighlightedReadyOfATick(t *testing.T) {
+	highlighted := regexp.MustCompile(`│▸[±✗ ]{2}[\d ]{5}(n\d) (#\d+)`)
+	s, count := openCase(t, "cluster seed=11 delay=1 heartbeat=3;run 9 settled"), 0
+	s.Resize(120, 35)
+	s.Press("1")
+	for tick := range 20 {
+		if tick == 10 {
+			s.Press("m", "r", "2")
+		}
+		s.Press(".")
+		if found := highlighted.FindStringSubmatch(ansi.Strip(s.M.View())); found != nil {
+			s.Shows("Ready " + found[2] + " of " + found[1])
+			count++
+		}
+	}
+	if count < 10 {
+		t.Errorf("only %d ticks have a highlighted Ready", count)
+	}
+}
+
+func TestTheArrowKeysReachEachRowOfATick(t *testing.T) {
+	s := openCase(t, "cluster seed=11 nodes=7 delay=1;until leader != 0;run 3 settled;isolate 1;run 40 settled;heal")
+	s.Resize(80, 24)
+	s.Press("1")
+	for range 4 {
+		s.Press(".")
+		if strings.Contains(s.M.View(), "more ↑↓") {
+			break
+		}
+	}
+	s.Shows("more ↑↓")
+	s.Lacks("without a Ready")
+	s.Press(slices.Repeat([]string{"down"}, 20)...)
+	s.Shows("5 messages without a Ready")
+}
+
+func TestAWarningKeepsTheSignOfAnEarlierStep(t *testing.T) {
+	p := openAtHome(t, 80, 24)
+	p.Press("down", "down", "down", "enter", ")", strings.Repeat(".", 17), "m", "r", "2", "..", "(")
+	p.Shows("◀ ! ")
 }
