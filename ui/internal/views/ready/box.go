@@ -48,6 +48,8 @@ type field struct {
 	items func() []boxItem
 	// isMinor is set if the value follows from the other fields, so that the title need not name it.
 	isMinor bool
+	// isBlank is set if the place of the field stays empty.
+	isBlank bool
 }
 
 // hop is a destination of a field, and the state of the stage that takes the field there.
@@ -183,6 +185,9 @@ func (b *box) drawRow(f *frame.Frame, c grid.Canvas, r *boxRow) {
 	paint.Write(c, r.x, 0, c.W()-1, r.line.text...)
 	for _, s := range r.slots {
 		d := b.field(s.part)
+		if d.isBlank {
+			continue
+		}
 		if len(r.slots) > 1 {
 			f.Hit(frame.FieldsPane, c, grid.Rect{X: s.name, W: s.end - s.name, H: 1}, d.item)
 		}

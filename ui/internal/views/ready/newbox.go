@@ -39,6 +39,9 @@ func newBox(v *readystate.Shown, height int) *box {
 	b.selected.Node = v.ReadyNode() // a selected field stays selected when another node acts
 	b.fields = fieldMaker{v}.fields(slices.Concat(fiveParts, b.others))
 	b.isBrowsed = v.Focus == frame.FieldsPane && b.selected.Kind != frame.Nothing
+	if v.Lesson != nil && !b.isBrowsed && !v.IsAskedFor() && v.Zoom == frame.NoPane {
+		b.blankUnusedFields()
+	}
 	if b.hasFoot && height >= footHeight && showsLoss(v) {
 		b.foot = explainer{v}.crashLoss()
 	}
@@ -51,6 +54,14 @@ func newBox(v *readystate.Shown, height int) *box {
 		b.opened = b.selectedList()
 	}
 	return b
+}
+
+// blankUnusedFields spares a reader the names of the other fields, unless they have news or the page is about them.
+func (b *box) blankUnusedFields() {
+	for _, part := range b.others {
+		d := b.field(part)
+		d.isBlank = (d.fit == nil || d.isMinor) && !slices.Contains(b.named, part)
+	}
 }
 
 // planBox returns the fields that the source of the steps has, and those that a lesson needs.
