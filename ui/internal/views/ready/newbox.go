@@ -56,11 +56,11 @@ func newBox(v *readystate.Shown, height int) *box {
 	return b
 }
 
-// blankUnusedFields spares a reader the names of the other fields, unless they have news or the page is about them.
+// blankUnusedFields spares a reader the names of the other fields, unless they have a value or the page is about them.
 func (b *box) blankUnusedFields() {
 	for _, part := range b.others {
 		d := b.field(part)
-		d.isBlank = (d.fit == nil || d.isMinor) && !slices.Contains(b.named, part)
+		d.isBlank = d.fit == nil && !slices.Contains(b.named, part)
 	}
 }
 

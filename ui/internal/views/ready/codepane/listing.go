@@ -221,7 +221,8 @@ func (l *listing) draw(f *frame.Frame, c grid.Canvas, x int, decorate func(row g
 		Near:   top + c.H()/3, // a list has a third of its rows above this one
 		Draw: func(row grid.Canvas, i int) {
 			r := l.rows[i]
-			if r.showsStage {
+			end := x + r.width(l.shift) + grid.Width("  "+r.remark+" "+r.stage.String()) + 1 + f.Margin()
+			if r.showsStage && (r.remark == "" || end <= row.W()) {
 				row.Right(row.W()-f.Margin(), 0, paint.Dim, r.stage.String())
 			}
 			r.draw(row, x, l.shift)
