@@ -191,6 +191,7 @@ func screenProgramChecks() checks {
 
 // aboutDutiesOrConfigurations has the screen's texts that say what raft demands, or in which applying is a call of ApplyConfChange.
 var aboutDutiesOrConfigurations = []string{
+	"apply", "save+apply", // the verbs before the fields of a Ready
 	"A Ready is raft's list of things to do: save these entries, send these messages, apply what is committed.",
 	"%v may answer a read when it has applied index %d.",
 	"Before a linearizable read, %v asks %v which index %v must have applied.",
