@@ -72,7 +72,7 @@ const headingOf = (spoken) => `── (第 *)?${spoken.match(/\d+/)[0]}\\D`;
 for (const [lang, step, skip, end] of [["en", "step", "[skip]", /questions answered right/], ["zh", "单步", "[跳过]", /答对/]]) {
   test(`a phone has large letters and its fixed buttons in one row, and taps are enough for a lesson (${lang})`, async () => {
     const page = await open(`${address}?lang=${lang}#v=3&lesson=election`, { ...phone, reducedMotion: "reduce" });
-    await shows(page, /── (第 *)?1[^]*n1[^]*n3[^]*n2[^]*kv/);
+    await shows(page, /── (第 *)?1[^]*n1[^]*n2[^]*n3[^]*kv/);
     assert.ok((await fontSize(page)) >= 13);
     const boxes = await page.locator("nav button:visible").evaluateAll((all) => all.map((button) => button.getBoundingClientRect().toJSON()));
     assert.deepEqual([boxes.length, new Set(boxes.map(({ top }) => top)).size], [7, 1]);
