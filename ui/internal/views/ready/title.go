@@ -126,6 +126,8 @@ func (v titleMaker) status(room int) []paint.Piece {
 			forms = append(forms, readystate.Looks[readystate.Lost].Glyph+" "+stage.String())
 		}
 		return paint.CellOf(paint.Bad, grid.Fit(room, append(forms, v.T("✗ not done"))...))
+	case !v.Owner.Up && v.Value.Foreign && paint.StateOf(v.Owner).Style == paint.Dim: // a clean stop is no fault
+		return paint.CellOf(paint.Dim, paint.StateOf(v.Owner).Word(v.Language, room))
 	case !v.Owner.Up:
 		return paint.CellOf(paint.Bad, v.F("✗ %v is down", v.Owner.ID))
 	}
