@@ -43,7 +43,11 @@ func (s *Screen) lessonReadyRows(height int) (fields, stages int) {
 	case spare >= partRows:
 		return clamp(height-s.roomyPicture()-usualCaption-s.stageRows(), partRows, spacedParts), min(spare-partRows, s.stageRows())
 	case s.NeedsReady && s.hasRing():
-		return clamp(height-1-minRingHeight, usualParts, partRows), 0
+		fields = clamp(height-1-minRingHeight, usualParts, partRows)
+		if height-s.statusRows(1)-s.leastRing() == usualParts-1 { // two rows of nodes need one of its rows
+			fields = usualParts - 1
+		}
+		return fields, 0
 	case s.NeedsReady:
 		return usualParts, stagesRow
 	case spare >= usualParts:

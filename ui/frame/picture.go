@@ -57,12 +57,12 @@ func (s *Screen) rowsOfBoxes() int {
 	return rows
 }
 
-// leastRing returns the height below which the row replaces the ring. Above the stages, the ring of a lesson can be lower,
-// so that a long text or a hint removes neither of them.
+// leastRing returns the height below which the row replaces the ring. Above the stages or the timers, the ring of a lesson
+// can be lower, so that a long text or a hint removes neither of them.
 func (s *Screen) leastRing() int {
 	ring := s.Ring
 	ring.W, ring.HasFrames = s.W, s.hasFrames()
-	if s.Slide.NeedsStages && s.hasTextAbove() {
+	if (s.Slide.NeedsStages || s.HasTick) && s.hasTextAbove() {
 		return ringlayout.LeastHeight(ring)
 	}
 	return max(ringlayout.LeastHeight(ring), minRingHeight)

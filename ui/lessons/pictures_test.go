@@ -113,7 +113,7 @@ func (s *lessonScreen) checkSubjectIsDrawn() {
 }
 
 // cutSign matches a wall, the sides or a cut link in the ring, and a wall or a cut in the row of the faults.
-var cutSign = regexp.MustCompile(`══|║|A: n\d|[│┃╭┏]A[ ─━]|  ┃ (partition ┃|\p{Han}+ ┃)? |n\d[→↔]n\d`)
+var cutSign = regexp.MustCompile(`══|║|A: n\d|[│┃╭┏]A[ ─━]|[ ─] ┃ (partition ┃|\p{Han}+ ┃)? |n\d[→↔]n\d`)
 
 func TestEachSlideOfTheCourseShowsItsSubject(t *testing.T) {
 	for _, l := range labtest.Sample(walkthrough.Own("en").All(), 12) {

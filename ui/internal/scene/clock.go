@@ -27,8 +27,12 @@ func drawClock(f *frame.Frame, c grid.Canvas, place grid.Rect) {
 
 // drawCounter draws a label and a number between two blanks. A long number takes its columns from the end of the label.
 func drawCounter(c grid.Canvas, label string, number paint.Piece, isLast bool) {
+	room := c.W()
+	if isInBorder := isLast && !c.Sub(grid.Rect{X: room - 1, W: 1, H: 1}).IsBlank(); isInBorder {
+		room -= len(" |")
+	}
 	c.Text(0, 0, paint.Dim, " "+label)
-	x := min(1+grid.Width(label), c.W()-len(number.Text))
+	x := min(1+grid.Width(label), room-len(number.Text))
 	end := c.Text(x, 0, number.Style, number.Text)
 	if isCorner := isLast && end == c.W()-1; !isCorner { // in a border, it must stay
 		c.Text(end, 0, paint.Text, " ")

@@ -56,7 +56,7 @@ func hasVotersOfSnapshot(s *statement) bool {
 		if r.Kind != disk.KindSnapshot || r.Index != s.number(1) || saved.Unmarshal(r.Data) != nil {
 			return false
 		}
-		return slices.EqualFunc(saved.ConfState.Voters, s.listed(2), func(a uint64, b view.NodeID) bool { return a == uint64(b) })
+		return slices.EqualFunc(saved.ConfState.Voters, parseRingNodes(s.text(2)), func(a uint64, b view.NodeID) bool { return a == uint64(b) })
 	})
 }
 
