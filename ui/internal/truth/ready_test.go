@@ -488,6 +488,9 @@ func readyOutcomeChecks() checks {
 		})),
 		"still on disk": fact(forParts(func(s *statement, part string) bool { return !s.subject().Up && s.survives(part, false) })),
 		"sent": fact(forParts(func(s *statement, part string) bool {
+			if part == "Messages" && s.isOfProgram() { // one statement can save and send, and its step names only the first stage
+				return eventIn(s.lastReady().steps, s.id, view.Sent) != nil
+			}
 			return part != "Messages" && part != "Responses" || s.lastReady().stepOf(stageOfPart[part]) != nil
 		})),
 		"✗ too early": fact((*statement).sentBeforeSave),
