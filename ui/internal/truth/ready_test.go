@@ -311,7 +311,7 @@ func readyTitleChecks() checks {
 			"This stage calls WAL.Save with %s. A live node adds WAL.Sync, because a membership change is committed.",
 			"  but a live node fsyncs the commit of a change",
 			"it waits, in another process", "no Ready: raft has nothing to do", "no recorded Ready",
-			"? not known until it is taken", "? not known", "unknown",
+			"? not known", "unknown",
 			"%s, or more than %d MiB in them", " It spares at most %d MiB.",
 			"what the program did", "Advance has not been called", "the stages inside the program: so far no call of %s",
 			"AsyncStorageWrites: storage threads save and apply, and there is no Advance"),
@@ -493,6 +493,9 @@ func readyOutcomeChecks() checks {
 			}
 			return part != "Messages" && part != "Responses" || s.lastReady().stepOf(stageOfPart[part]) != nil
 		})),
+		"? not known until it is taken": fact(func(s *statement) bool { // of a waiting Ready, only MustSync is not known
+			return s.subject().ReadyWaiting && every(s.rowsWith(s.format), func(row string) bool { return strings.Contains(row, "MustSync") })
+		}),
 		"✗ too early": fact((*statement).sentBeforeSave),
 		"after the save": fact(func(s *statement) bool {
 			r := s.lastReady()
