@@ -241,7 +241,7 @@ func (p ringPicture) countsNotes() bool {
 	return ringNoteCount.MatchString(p.row(p.plan.Logs, 0) + " ")
 }
 
-var ringNoteCount = regexp.MustCompile(` \+\d+ `)
+var ringNoteCount = regexp.MustCompile(` (\+\d+|\d+ more notes?) `)
 
 var ringClient = regexp.MustCompile(`client at (n\d+) +(waits for|has its answer: ✓ put) (\w+=\w+)[ ,]`)
 
