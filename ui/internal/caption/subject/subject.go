@@ -62,7 +62,7 @@ type Choice struct {
 	Row int
 	// PastRowsAt is the step at which the user has scrolled past the last Ready of that table, 0 for none.
 	PastRowsAt int
-	Page frame.Page
+	Page       frame.Page
 }
 
 // Subject is what the screen is about.

@@ -204,7 +204,7 @@ func fitLines(lines []tickLine, height int, showsEnd bool) (shown []tickLine, hi
 		return rest, 0
 	}
 	highlighted := slices.IndexFunc(rest, func(l tickLine) bool { return l.isHighlighted })
-	const following = 2 // the highlighted line and the next one, which can be its remark
+	const following = 2                                                                        // the highlighted line and the next one, which can be its remark
 	firstReady := slices.IndexFunc(rest, func(l tickLine) bool { return l.kind != faultLine }) // the user knows the faults before it
 	top := max(highlighted+min(following, height)-height, firstReady)
 	if top > 0 && rest[top].kind == remarkLine { // its row is out of sight
