@@ -105,11 +105,11 @@ test("dropped and chosen logs open the report, and nothing leaves the page", asy
   page.context().on("request", (request) => requests.push(request.url()));
   served.length = 0;
   await drop(page, logs);
-  await shows(page, /raftviz .* recording *\n╭── Report ─[^]*gamma/);
+  await shows(page, /raftviz .* 9 report .*\n╭── Report ─[^]*gamma/);
   await page.keyboard.press("q");
   await shows(page, home);
   await page.setInputFiles("#files", logs);
-  await shows(page, /raftviz .* recording *\n╭── Report ─[^]*gamma/);
+  await shows(page, /raftviz .* 9 report .*\n╭── Report ─[^]*gamma/);
   assert.deepEqual(requests, []);
   for (const scope of [page, page.workers()[0]]) await assert.rejects(scope.evaluate((url) => fetch(url), address), /Failed to fetch/);
   assert.deepEqual(served, []);
@@ -129,7 +129,7 @@ for (const [from, url] of [["a host", address], ["a disk", `file://${root}/dist/
     const page = await atHome(url);
     for (const give of [() => drop(page, [folder]), () => page.setInputFiles("#folder", folder)]) {
       await give();
-      const screen = await shows(page, /raftviz .* recording *\n╭── Report ─/);
+      const screen = await shows(page, /raftviz .* 9 report .*\n╭── Report ─/);
       for (const name of ["alpha", "beta", "gamma"]) assert.match(screen, new RegExp(name));
       await page.keyboard.press("q");
       await shows(page, home);
@@ -143,7 +143,7 @@ test("logs that are dropped while the program loads open after that", async () =
   await page.goto(address);
   await drop(page, logs);
   await (await download).continue();
-  await shows(page, /raftviz .* recording *\n╭── Report ─[^]*gamma/);
+  await shows(page, /raftviz .* 9 report .*\n╭── Report ─[^]*gamma/);
 });
 
 test("a button closes a menu, and leaves the cluster behind it as it is", async () => {
