@@ -306,7 +306,7 @@ func readyTitleChecks() checks {
 		"A Ready is raft's list of things to do: save these entries, send these messages, apply what is committed.": general(
 			"raft.Ready", func(s *statement) bool { return s.subject().Ready == nil }),
 	}.and(
-		wording(" of %s", "%s and %s", ", ", "; ", ": ", "stage ", "outside the loop", "save", "send", "apply", "save+apply", "open the call", "change it", "explain, change", "back to the loop", "stack", "the Ready loop", "the loop", "a model", "file", "network", "no such node"),
+		wording(" of %s", "%s and %s", ", ", "; ", ": ", "stage ", "outside the loop", "save", "send", "apply", "save+apply", "open the call", "open call", "back", "change it", "explain, change", "back to the loop", "stack", "the Ready loop", "the loop", "a model", "file", "network", "no such node"),
 		elsewhere("%v runs in another process, so its Readies are not known here", "%v, of another process, is down",
 			"This stage calls WAL.Save with %s. A live node adds WAL.Sync, because a membership change is committed.",
 			"  but a live node fsyncs the commit of a change",
@@ -496,6 +496,7 @@ func readyOutcomeChecks() checks {
 		"? not known until it is taken": fact(func(s *statement) bool { // of a waiting Ready, only MustSync is not known
 			return s.subject().ReadyWaiting && every(s.rowsWith(s.format), func(row string) bool { return strings.Contains(row, "MustSync") })
 		}),
+		"later":       fact(func(s *statement) bool { return s.subject().ReadyWaiting }), // the same in a narrow place
 		"✗ too early": fact((*statement).sentBeforeSave),
 		"after the save": fact(func(s *statement) bool {
 			r := s.lastReady()

@@ -73,7 +73,7 @@ func ringChecks() checks {
 	readInPicture := wording("term %d", "commit %d", "removed from the cluster", "removed", "cut off", "no quorum", "leaving", "no member", "pinned", ", ",
 		"logs", "stores", "network", "%s timer", "conflict", "conflict from %d", "snapshot", "timer", "vote", "commit", "applied",
 		"filled", "committed", "known committed", "its node knows that it is committed", "term 2, index 5", "term/index", "not final", "final",
-		"committed up to %d", "%s; not known to %s", "%s; not all know it", "1 more log", "%d more logs",
+		"committed up to %d", "%s; not known to %s", "%s; not all know it", "1 more log", "%d more logs", "1 more note", "%d more notes",
 		"%d more", "arrived", "%d lost", "%s and %d more", "in tick %d", "in 1 tick", "in %d ticks", "yes", "no",
 		"client", "client waits", "client at %v", "waits for %s", "%d waiting", "no answer yet for %s", "has its answer: %s",
 		"%s paused", "leader", "not active", "numbers", "simpler", "beat", "%v of %d (new)", "timed out", "timed out, new %d", "stale", "none", "%s waits",

@@ -87,6 +87,7 @@ func speedNoticeChecks() checks {
 	waits := prediction(inBox(func(s *statement, n *view.Node) bool { return s.savesIn(n.ID, s.int(0)) }))
 	return checks{
 		"fsync: %d left":      waits,
+		"fsync: %d":           waits,
 		"clock %d%%":          fact(inBox(func(s *statement, n *view.Node) bool { return s.clockOf(n.ID) == s.int(0) })),
 		"slow disk: %d ticks": fact(inBox(func(s *statement, n *view.Node) bool { return s.fsyncOf(n.ID) == s.int(0) })),
 		"slow disk":           fact(inBox(func(s *statement, n *view.Node) bool { return s.fsyncOf(n.ID) > 0 })),

@@ -68,7 +68,7 @@ func tickBoxChecks() checks {
 			return s.step(s.tickBox().before+1).Tick == s.int(0) && s.int(0) == s.v.Tick-1
 		}),
 		"timer":         fact(chartIsTrue),
-		"%s by %s":      fact(showsResets),
+		"%s ← %s":       fact(showsResets),
 		"timers":        prediction(timersRunOutAsShown),
 		"%d more nodes": fact(func(s *statement) bool { return len(s.timerRows())+s.int(0) == len(s.v.Nodes) }),
 	}.and(wording("only its last %d steps", "the charts end at tick %d", "slow disk", "too many steps", "pre-vote", "stalled", "campaigns", "leads", "down", "tick back", "counters"))
@@ -105,7 +105,7 @@ func timersRunOutAsShown(s *statement) bool {
 	return true
 }
 
-var resetText = regexp.MustCompile(`(\d+)→0 (?:by )?(Msg\w+)`)
+var resetText = regexp.MustCompile(`(\d+)→0 (?:← )?(Msg\w+)`)
 
 // showsResets looks for a delivery that has reset the timer, for each row that names one.
 func showsResets(s *statement) bool {

@@ -130,7 +130,7 @@ func (d *drawnTick) findCountFault() string {
 		return "a row is left out beside an empty one"
 	case hidden == 0 && (folded != len(left) || slices.ContainsFunc(left, hasMoreThanHeartbeats)):
 		return fmt.Sprint(len(left), " Readies have no row")
-	case hidden > 0 && hidden < len(left):
+	case hidden > 0 && hidden+folded < len(left):
 		return fmt.Sprint(len(left), " Readies are hidden")
 	case len(d.takes) > 0 && strings.Count(strings.Join(d.lines[2:], ""), "▸") != 1:
 		return "not one row is highlighted"
