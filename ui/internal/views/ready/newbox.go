@@ -39,7 +39,7 @@ func newBox(v *readystate.Shown, height int) *box {
 	b.selected.Node = v.ReadyNode() // a selected field stays selected when another node acts
 	b.fields = fieldMaker{v}.fields(slices.Concat(fiveParts, b.others))
 	b.isBrowsed = v.Focus == frame.FieldsPane && b.selected.Kind != frame.Nothing
-	if v.Lesson != nil && !b.isBrowsed && !v.IsAskedFor() && v.Zoom == frame.NoPane {
+	if v.Lesson != nil && v.IsOverview() && !b.isBrowsed && !v.IsAskedFor() {
 		b.blankUnusedFields()
 	}
 	if b.hasFoot && height >= footHeight && showsLoss(v) {

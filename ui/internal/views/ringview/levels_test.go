@@ -56,7 +56,7 @@ func TestWhatTheLevelsSay(t *testing.T) {
 		nodes, script string
 		has, lacks    string
 	}{
-		{"a tick has the reset and the commit", numbers, "3", "crash 1; timeout 2 11; timeout 3 19; run 10; run 1 settled", `(?s)4→5.*11→0 of \d+`, ""},
+		{"a tick has the commit, and no reset that looks like a timeout", numbers, "3", "crash 1; timeout 2 11; timeout 3 19; run 10; run 1 settled", `(?s)4→5.*◷ 0 of 11`, "11→0 of 11"},
 		{"a change stays until its Ready has ended", numbers, "3", "put x 1; stage 1", `5→6`, ""},
 		{"it goes with that Ready", numbers, "3", "put x 1; ready 1; deliver 1->2", "", `5→6`},
 		{"the changes of other Readies do not stay", numbers, "3 committedsize=1", "put a 1; put b 1; until node(1).commit == 6; until node(1).applied == 6", `5→6`, `4→6|4→5`},
