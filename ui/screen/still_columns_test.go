@@ -45,7 +45,7 @@ func TestAStepMovesNoColumnInViews3To9(t *testing.T) {
 					t.Parallel()
 					s := openStill(t, seed, size)
 					s.Press("1", fmt.Sprint(int(page)+1))
-					checkHeads(s, uint64(seed), patterns)
+					checkHeads(s, uint64(seed), labtest.Size(10, 30), patterns)
 				})
 			}
 		}
@@ -53,14 +53,14 @@ func TestAStepMovesNoColumnInViews3To9(t *testing.T) {
 }
 
 // checkHeads runs random commands, and compares the heads of all screens that have the same number of nodes.
-func checkHeads(s *screen, seed uint64, patterns []string) {
+func checkHeads(s *screen, seed uint64, commands int, patterns []string) {
 	type key struct {
 		pattern string
 		nodes   int
 	}
 	type sight struct{ cell, screen string }
 	r, first := rand.New(rand.NewPCG(seed, 0)), map[key]sight{}
-	for range labtest.Size(10, 30) {
+	for range commands {
 		s.Enter(randomCommand(r))
 		s.M.Overlay = nil
 		s.M.Status.Clear() // a long result would cover a head

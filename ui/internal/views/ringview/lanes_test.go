@@ -39,8 +39,8 @@ type drawing struct {
 }
 
 // eachDrawing calls a function for the pictures of random runs. It returns "" or what is wrong.
-func eachDrawing(t *testing.T, check func(d drawing) string) {
-	for seed := range uint64(labtest.Size(8, 80)) {
+func eachDrawing(t *testing.T, seeds int, check func(d drawing) string) {
+	for seed := range uint64(seeds) {
 		random, nodes := rand.New(rand.NewPCG(seed, 0)), []int{3, 5, 3, 4, 3, 7, 2, 9}[seed%8]
 		s := session.New("")
 		lines := []string{fmt.Sprintf("cluster seed=%d nodes=%d delay=%d prevote=%t", seed, nodes, seed%3, seed%5 == 0), "until leader != 0"}
@@ -100,7 +100,7 @@ func (d drawing) arrows() (groups [][]arrow, labels []label) {
 
 func TestEachLaneLeadsFromBoxToBox(t *testing.T) {
 	count := 0
-	eachDrawing(t, func(d drawing) string {
+	eachDrawing(t, labtest.Size(8, 80), func(d drawing) string {
 		groups, labels := d.arrows()
 		for _, a := range slices.Concat(groups...) {
 			count++
@@ -123,7 +123,7 @@ func TestEachLaneLeadsFromBoxToBox(t *testing.T) {
 }
 
 func TestEachArrowWithNewsHasTheNameThatTheListGivesIt(t *testing.T) {
-	eachDrawing(t, func(d drawing) string {
+	eachDrawing(t, labtest.Size(8, 80), func(d drawing) string {
 		groups, _ := d.arrows()
 		for _, group := range groups {
 			for _, a := range group {
@@ -145,7 +145,7 @@ func TestEachArrowWithNewsHasTheNameThatTheListGivesIt(t *testing.T) {
 }
 
 func TestATriangleHasAnArrowForEachDirectionWithAMessage(t *testing.T) {
-	eachDrawing(t, func(d drawing) string {
+	eachDrawing(t, labtest.Size(8, 80), func(d drawing) string {
 		groups, _ := d.arrows()
 		for _, m := range d.f.View().Messages {
 			isOnLink := func(a arrow) bool { return a.From == m.From && a.To == m.To }
@@ -162,7 +162,7 @@ var columnTitle = regexp.MustCompile(` (kv|timer|vote|commit|match)([ ─]+[a-z]
 
 func TestAStepMovesNoRowAndNoColumn(t *testing.T) {
 	first := map[string]string{}
-	eachDrawing(t, func(d drawing) string {
+	eachDrawing(t, labtest.Size(8, 80), func(d drawing) string {
 		var places []string
 		for _, table := range []grid.Rect{d.plan.Logs, d.plan.Numbers} {
 			places = append(places, columnTitle.FindString(d.text(table)))
