@@ -157,7 +157,8 @@ func readyFigures() []figure {
 		{frame.FieldsPane, frame.Message, `^· #(\d+) (Msg\w+) → (n\d) `, func(s *sighting) any {
 			return spaced(s.item.Number, s.message().Type, s.message().To)
 		}},
-		field(`^MustSync (\w+) `, func(s *sighting) any { return s.ready().MustSync }),
+		field(`^MustSync (true|false) `, func(s *sighting) any { return s.ready().MustSync }),
+		field(`^MustSync (later) `, func(s *sighting) any { return either(s.n.ReadyWaiting, "later", "no Ready waits") }),
 		{frame.FieldsPane, frame.Entry, `^· (\d+)/(\d+) `, func(s *sighting) any {
 			e := s.entries()[s.item.Number-s.entries()[0].Index]
 			return spaced(e.Term, e.Index)
