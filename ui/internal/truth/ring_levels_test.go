@@ -95,7 +95,7 @@ func (p ringPicture) hasTrueLines(n *view.Node) bool {
 
 var (
 	ringStates    = regexp.MustCompile(`  (` + ringNodes + `): (\S+(?: \S+)*)`)
-	ringMoreNotes = regexp.MustCompile(` \+\d+ *$`)
+	ringMoreNotes = regexp.MustCompile(` (\+\d+|\d+ more notes?) *$`)
 )
 
 // findProgressOwner returns the leader that the picture names beside the progress. Without a name, that is the only leader, the
