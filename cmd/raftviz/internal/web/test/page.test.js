@@ -247,7 +247,7 @@ test("taps, swipes, buttons, pasting, the size and the theme reach the program",
   await shows(page, /step 0 of 1/);
   await press(page, "alt");
   await page.keyboard.press("2");
-  await shows(page, /┏━+ n2 ━+┓/);
+  await shows(page, /┏━+ n2 · term 1 ━+┓/);
   await page.evaluate(() => navigator.clipboard.writeText("tick all"));
   await page.keyboard.press("Control+v");
   await shows(page, /: ?tick all/);
@@ -276,7 +276,7 @@ test("taps, swipes, buttons, pasting, the size and the theme reach the program",
   await page.setViewportSize({ width: 768, height: 1024 });
   await shows(page, /^( *\n){10,}.*█▀▀▄/); // the home screen is in the middle of the new height
   assert.match(await text(page), home);
-  await page.keyboard.press("Enter");
+  await page.keyboard.press("Escape");
   await shows(page, /^(.*\n){48,}.*\[quit\] *$/);
 });
 
