@@ -493,11 +493,9 @@ func readyOutcomeChecks() checks {
 			}
 			return part != "Messages" && part != "Responses" || s.lastReady().stepOf(stageOfPart[part]) != nil
 		})),
-		"? not known until it is taken": fact(func(s *statement) bool { // of a waiting Ready, only MustSync is not known
-			return s.subject().ReadyWaiting && every(s.rowsWith(s.format), func(row string) bool { return strings.Contains(row, "MustSync") })
-		}),
-		"later":       fact(func(s *statement) bool { return s.subject().ReadyWaiting }), // the same in a narrow place
-		"✗ too early": fact((*statement).sentBeforeSave),
+		"? not known until it is taken": fact(isBesideWaitingSync),
+		"later":                         fact(func(s *statement) bool { return s.subject().ReadyWaiting }), // the same in a narrow place
+		"✗ too early":                   fact((*statement).sentBeforeSave),
 		"after the save": fact(func(s *statement) bool {
 			r := s.lastReady()
 			return r.stepOf(view.SaveWAL) == nil && slices.Contains(r.Plan[:slices.Index(r.Plan, r.sendingStage())], view.SaveWAL)
@@ -585,4 +583,9 @@ func readyCrashChecks() checks {
 		}),
 		" The Messages were sent before the save.": fact((*statement).sentBeforeSave),
 	}
+}
+
+// isBesideWaitingSync checks a text that only MustSync of a waiting Ready may have. The other fields are known.
+func isBesideWaitingSync(s *statement) bool {
+	return s.subject().ReadyWaiting && every(s.rowsWith(s.format), func(row string) bool { return strings.Contains(row, "MustSync") })
 }

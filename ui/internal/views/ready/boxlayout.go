@@ -105,6 +105,7 @@ type boxPlan struct {
 // place returns the rows of a box of that size, without its title. A field without a slot is named in the title if it is set.
 func (p boxPlan) place(width, height int) [][]slot {
 	spare, isWide := height-parts, width >= minOutcomeWidth
+	needsOwnRows := slices.ContainsFunc(p.named, func(part view.ReadyPart) bool { return part != view.PartResponses }) // these always have one
 	switch {
 	case spare >= parts && width < minTargetWidth:
 		return ownRows(stackedRows(width), slices.Concat(fiveParts, p.firstOthers(height/2-parts)))
@@ -112,7 +113,7 @@ func (p boxPlan) place(width, height int) [][]slot {
 		return p.pairs(width, height)
 	case spare < 0:
 		return ownRows(wholeRow(width), fiveParts[:max(height, 0)])
-	case spare == 0, spare >= len(p.others), !isWide, 0 < len(p.named) && len(p.named) <= spare:
+	case spare == 0, spare >= len(p.others), !isWide, needsOwnRows && len(p.named) <= spare:
 		return ownRows(wholeRow(width), slices.Concat(fiveParts, p.firstOthers(spare)))
 	}
 	return p.withSharedRow(wholeRow(width), spare)
