@@ -96,10 +96,10 @@ func TestWithTwoLeadersTheProgressIsThatOfTheSelectedOne(t *testing.T) {
 	s := ledByN1(t, "nodes=3")
 	s.Do("isolate 1", "campaign 2", "settle")
 	s.Press("#")
-	for title, row := range map[string]string{"n1 term 2": "n1   4       4     4      ★ leader", "n2 term 3": "n2   5       5     5      ★ leader"} {
-		s.Click(title)
-		s.Shows(row)
-	}
+	s.Click("n1 term 2")
+	s.Shows("n1   4       4     4      ★ leader")
+	s.Click("n2 term 3")
+	s.Shows("n2   5       5     5      ★ leader")
 }
 
 func TestALongResultIsWholeAndLeavesTheReadyAndTheAlert(t *testing.T) {
