@@ -171,10 +171,12 @@ func newSheet(f *frame.Frame, width int) *sheet {
 func (s *sheet) divide(width, logs int, term uint64) {
 	s.width = min(width/logs, maxColumnWidth)
 	s.tileWidth = len(notate.Position(term, s.last)) + len("[]")
-	if s.hasIndexes = max(s.tileWidth, usualTile) < s.width; !s.hasIndexes {
+	s.hasIndexes = max(s.tileWidth, usualTile) < s.width
+	if !s.hasIndexes {
 		s.tileWidth = paint.TileFor(term).Width()
 	}
-	if s.sharesContent = s.width < usualTile+minContent+len("   "); s.sharesContent {
+	s.sharesContent = s.width < usualTile+minContent+len("   ")
+	if s.sharesContent {
 		leastWidth := len("[10/100]x ")
 		s.width = min(s.width, max(min((width-sharedContent-1)/logs, bareColumnWidth), leastWidth))
 	}

@@ -71,7 +71,8 @@ func (v explainer) removesItself() bool {
 			continue
 		}
 		wasMember := config.Has(v.Owner.ID)
-		if config = next; wasMember && !config.Has(v.Owner.ID) {
+		config = next
+		if wasMember && !config.Has(v.Owner.ID) {
 			return true
 		}
 	}

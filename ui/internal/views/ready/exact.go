@@ -25,7 +25,8 @@ func Exact(f *frame.Frame) *exact.Ready { return exactView{readystate.Of(f)}.exa
 func (v exactView) exact() *exact.Ready {
 	type key readyKey
 	isHidden := v.Owner == nil || v.hidesExact()
-	if isHidden || v.Value != nil && v.Value.IsStart() || v.Value == nil && !v.Owner.ReadyWaiting {
+	isStart := v.Value != nil && v.Value.IsStart()
+	if isHidden || isStart || v.Value == nil && !v.Owner.ReadyWaiting {
 		return nil
 	}
 	return memo.Get(v.Memo, key{v.Step(v.At), v.Owner.ID, v.Value}, func() *exact.Ready {

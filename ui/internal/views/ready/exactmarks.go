@@ -98,7 +98,8 @@ func (v exactMarker) markInStages(r *exact.Row) (m exactMark) {
 	isLeftOut := stage == r.Stages[0] && first != readystate.Next
 	switch {
 	case slices.Contains(r.Stages, stage) && v.StateOf(stage) == readystate.Next && !isLeftOut:
-		if m = newMark(readystate.Next, paint.In(paint.Accent, v.Say(nextWords[stage]))); r.Part == view.PartMustSync {
+		m = newMark(readystate.Next, paint.In(paint.Accent, v.Say(nextWords[stage])))
+		if r.Part == view.PartMustSync {
 			m.words = paint.Piece{}
 		}
 	case r.Part == view.PartMustSync:

@@ -69,7 +69,8 @@ func (v stageView) arrange(width, rows int) []stageName {
 	case v.Value == nil:
 		return nil
 	}
-	if places = flow(v.Plan(), width-stagesX-1, glyphWidth); height(places) <= rows {
+	places = flow(v.Plan(), width-stagesX-1, glyphWidth)
+	if height(places) <= rows {
 		return v.namePlan(places, 0)
 	}
 	return v.line(width)
